@@ -211,7 +211,7 @@ export function describeQuantity(text: string): string | undefined {
 }
 
 export const describeProgressAxis = (axis: ProgressAxis): string =>
-  `**${axis}** — a position in the run\n\n${PROGRESS_AXES[axis].doc} The value is taken after the last step that does not exceed this amount.`;
+  `**${axis}** — a position in the run\n\n${PROGRESS_AXES[axis].doc} The value is taken after the ${PROGRESS_AXES[axis].countsCommunication ? 'last complete communication' : 'last step'} that does not exceed this amount.`;
 
 /** All significant digits; large whole numbers are grouped by three. */
 function exact(value: number): string {

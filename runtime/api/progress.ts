@@ -7,6 +7,8 @@ interface ProgressAxisInfo {
   readonly noun?: string;
   readonly doc: string;
   readonly needs?: MetricNeed;
+  /** Whether a run is read only after steps that complete a communication. */
+  readonly countsCommunication?: true;
 }
 
 /** Apart from `step`, they are named after their metrics. */
@@ -18,13 +20,22 @@ export const PROGRESS_AXES: Readonly<Record<ProgressAxis, ProgressAxisInfo>> = {
   step: { unit: '', noun: 'steps', doc: 'The number of steps.' },
   epochs: { unit: '', noun: 'epochs', doc: 'Passes over the training data.', needs: 'data' },
   wallClock: { unit: 's', doc: 'Simulated time.', needs: 'clock' },
-  communicationRounds: { unit: '', noun: 'rounds', doc: 'Communication rounds.', needs: 'workers' },
-  bytesUploaded: { unit: 'B', doc: 'Bytes that a worker has sent.', needs: 'workers' },
+  communicationRounds: {
+    unit: '',
+    noun: 'rounds',
+    doc: 'Communication rounds.',
+    needs: 'workers',
+    countsCommunication: true,
+  },
+  bytesUploaded: { unit: 'B', doc: 'Bytes that a worker has sent.', needs: 'workers', countsCommunication: true },
 };
 
 export const isProgressAxis = (name: string): name is ProgressAxis => Object.hasOwn(PROGRESS_AXES, name);
 
-/** An amount on an axis, in base units. It stands for the last step that does not exceed it. */
+/**
+ * An amount on an axis, in base units. It stands for the last step that does not exceed it or, for rounds and bytes, the
+ * step that has completed the last communication that fits.
+ */
 export interface Progress<Amount = number> {
   readonly axis: ProgressAxis;
   readonly amount: Amount;

@@ -1,8 +1,10 @@
 /** Evaluates the function calls of columns, charts and claims that reports cannot evaluate, and records them as metrics. */
+
 import type { Catalog } from '../api/descriptor.ts';
 import type { Expr, Value } from '../api/expr.ts';
 import type { ComputedCall, Experiment } from '../api/plan.ts';
 import type { SummaryRecord } from '../api/run.ts';
+import type { StepSamples } from '../api/training.ts';
 import { BodyError, createInterpreter, MOST_STATEMENTS } from '../base/compiler/interpreter.ts';
 import { evaluate, type Scope } from '../base/expr/evaluate.ts';
 import { FunctionError } from '../base/expr/evaluation-error.ts';
@@ -67,17 +69,28 @@ export function createCallComputer(experiment: Experiment, catalog: Catalog): (r
   function withCurve(record: SummaryRecord, call: ComputedCall): SummaryRecord {
     const curve = record.trace ?? record.course;
     if (!curve || isConstant(record, call.name)) return record;
-    const outcomes = curve.steps.map((_, k) => {
-      const read = (metric: string) =>
-        isConstant(record, metric) ? record.metrics[metric] : samplesIn(curve, metric)?.[k];
-      return outcomeOf(call, scopeWith(record, read));
+    const outcomesIn = (samples: StepSamples) =>
+      samples.steps.map((_, k) => {
+        const read = (metric: string) =>
+          isConstant(record, metric) ? record.metrics[metric] : samplesIn(samples, metric)?.[k];
+        return outcomeOf(call, scopeWith(record, read));
+      });
+    const withColumn = (samples: StepSamples, found = outcomesIn(samples)): StepSamples => ({
+      ...samples,
+      values: {
+        ...samples.values,
+        [call.name]: found.map((outcome) => (typeof outcome === 'number' ? outcome : null)),
+      },
     });
-    const samples = outcomes.map((outcome) => (typeof outcome === 'number' ? outcome : null));
+    const outcomes = outcomesIn(curve);
     const failure = !record.metrics.diverged && outcomes.find((outcome) => outcome instanceof BodyError);
     return {
       ...record,
       ...(failure && { failedCalls: { [call.name]: reasonOf(failure, call), ...record.failedCalls } }),
-      [record.trace ? 'trace' : 'course']: { ...curve, values: { ...curve.values, [call.name]: samples } },
+      [record.trace ? 'trace' : 'course']: {
+        ...withColumn(curve, outcomes),
+        ...(curve.atRounds && { atRounds: withColumn(curve.atRounds) }),
+      },
     };
   }
 

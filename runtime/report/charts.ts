@@ -37,6 +37,7 @@ import { labelMixedPositions } from './label-mixed-positions.ts';
 import { measuredGroups } from './measured.ts';
 import { type Asked, askedFor } from './point-samples.ts';
 import { axisValueAt, type Results } from './results.ts';
+import { NOTE_ON_ROUGH_LINE } from './rough-values.ts';
 import { endsEarly } from './statistics/outcomes.ts';
 import { withUnreached } from './unreached-marks.ts';
 
@@ -77,7 +78,10 @@ export function createChart(chart: Chart, place: number, results: Results, exper
       : modelOf(chart, kind, results, dataOf);
   const ofRuns = model.incomplete ?? incompleteRuns(pointsRead, results, model)?.incomplete;
   const ofBounds = noteOnBisection(chart, results, experiment);
-  const incomplete = [ofRuns, ofBounds, noteOnCallsWithoutCurve(chart, results, experiment)].filter(Boolean).join(' ');
+  const ofSamples = [...curves.values()].some(({ isRough }) => isRough) && NOTE_ON_ROUGH_LINE;
+  const incomplete = [ofRuns, ofBounds, ofSamples, noteOnCallsWithoutCurve(chart, results, experiment)]
+    .filter(Boolean)
+    .join(' ');
   const caption =
     typeof values.caption === 'string'
       ? values.caption

@@ -1,26 +1,20 @@
 /** Evaluates the figures of a chart along the runs of one point. The seeds are compared at equal values of x. */
+
 import type { Sample } from '../api/chart.ts';
 import type { Expr } from '../api/expr.ts';
 import { isOperation } from '../api/operations.ts';
 import { budgetOf, type Experiment } from '../api/plan.ts';
+import { exceeds } from '../api/progress.ts';
 import type { SummaryRecord } from '../api/run.ts';
-import { type Course, rangeNames } from '../api/training.ts';
+import { rangeNames } from '../api/training.ts';
 import { PLACE } from './chart-groups.ts';
-import { type Asked, STEP, sampleAt } from './point-samples.ts';
+import { createCurveReader } from './curve-reader.ts';
+import { type Asked, sampleAt } from './point-samples.ts';
 import type { FigureOf, Results } from './results.ts';
-import { createConstancyTest } from './statistics/constant-metrics.ts';
-import { type CurveGrid, curveGrid } from './statistics/curve-grid.ts';
-import {
-  curveOf,
-  indexAt,
-  isAscending,
-  type PlacedCurve,
-  type Samples,
-  samplesIn,
-  valueOnCurve,
-} from './statistics/curves.ts';
+import { isNonlinear } from './rough-values.ts';
+import { type CurveGrid, curveGrid, endOf } from './statistics/curve-grid.ts';
+import { curveOf, type PlacedCurve, type Samples, STORED_PRECISION, valueOnCurve } from './statistics/curves.ts';
 import { createEstimator } from './statistics/estimates.ts';
-import { withoutRaw } from './statistics/quantities.ts';
 
 /** One seed at all its stored steps. */
 export interface SeedCurve extends PlacedCurve {
@@ -29,7 +23,9 @@ export interface SeedCurve extends PlacedCurve {
 
 /** What a line does not show. Sentences are made from this, and never from its points. */
 export interface CurveFacts extends Pick<CurveGrid, 'extendedFrom' | 'hiddenUntil'> {
-  /** With the values at the last step of each run. */
+  /** Whether a drawn value is interpolated between samples that differ much. */
+  readonly isRough?: boolean;
+  /** With the values at the end of each run. A line that compares runs of different lengths has its last point. */
   last(): Sample;
   /** The values of y; empty if x is no axis of progress. */
   seeds(): readonly SeedCurve[];
@@ -58,39 +54,63 @@ export function curveSamples(
     return { samples: [] };
   }
 
-  const reader = createCurveReader(results, experiment);
-  const onAxis = x && runs.map((run) => reader.placed(run, x.expr));
-  const seeds = onAxis?.every((curve) => curve !== undefined) ? onAxis : undefined;
-  let grid = curveGrid(seeds ?? runs.map(reader.overSteps));
-  if (grid.steps && endsWithTrace(experiment))
-    grid = curveGrid(grid.curves.map((curve, i) => asTraced(curve, runs[i])));
+  const overX = x && createCurveReader(results, experiment, runs[0], x.expr);
+  const isOnAxis = overX !== undefined && runs.every(overX.placed);
+  const reader = isOnAxis ? overX : createCurveReader(results, experiment, runs[0]);
+  const seeds = runs.flatMap((run) => reader.placed(run) ?? []);
+  const exprs = Object.values(heights).map(({ expr }) => expr);
+  const others = runsRead(exprs, point, results).flatMap((run) => (!runs.includes(run) && reader.placed(run)) || []);
+  let grid = curveGrid(seeds, others);
+  if (grid.isAligned && endsWithTrace(experiment))
+    grid = curveGrid(
+      grid.curves.map((curve, i) => asTraced(curve, runs[i])),
+      others,
+    );
   const own = new Map(runs.map((run, i) => [run, grid.curves[i]]));
 
   let current = 0;
+  let isRough = false;
   const metricOf: FigureOf = (run, metric) => {
-    const { positions, steps } = grid;
-    if (steps && metric === STEP) return steps[current];
-    // Other points are read at the same step, if there is one.
-    if (steps && !own.has(run)) return reader.atStep(run, metric, steps[current]);
-    const curve = own.get(run) ?? (x && reader.placed(run, x.expr));
-    return reader.read(run, metric, (samples) => (curve ? valueOnCurve(curve, samples, positions[current]) : null));
+    const curve = own.get(run) ?? reader.placed(run);
+    const onRough = (): void => {
+      isRough ||= isNonlinear(metric, results);
+    };
+    return reader.read(run, metric, (samples) =>
+      curve ? valueOnCurve(curve, samples, grid.positions[current], onRough) : null,
+    );
   };
   const estimator = createEstimator(results, { metricOf, pointsRead });
-  const withoutX = seeds ? { ...asked, figures: heights } : asked;
+  const withoutX = isOnAxis ? { ...asked, figures: heights } : asked;
   const samples = grid.positions.map((position, k): Sample => {
     current = k;
     const sample = sampleAt(point, withoutX, results, estimator);
     const spread = sample.spread ?? rangesOfWorkers(asked, results, (name) => metricOf(runs[0], name));
-    return { ...sample, ...(seeds && { values: { ...sample.values, [PLACE]: position } }), ...(spread && { spread }) };
+    return {
+      ...sample,
+      ...(isOnAxis && { values: { ...sample.values, [PLACE]: position } }),
+      ...(spread && { spread }),
+    };
   });
 
   const atEnd: FigureOf = (run, metric) => reader.read(run, metric, (values) => values.at(-1) ?? null);
   const facts: CurveFacts = {
-    ...(seeds && { extendedFrom: grid.extendedFrom, hiddenUntil: grid.hiddenUntil }),
-    last: () => sampleAt(point, withoutX, results, createEstimator(results, { metricOf: atEnd })),
-    seeds: () => seeds?.map((curve, i) => ({ ...curve, values: reader.along(runs[i], heights.y.expr, point) })) ?? [],
+    ...(isOnAxis && { extendedFrom: grid.extendedFrom, hiddenUntil: grid.hiddenUntil }),
+    isRough,
+    last: () =>
+      (endsApart(seeds, others) && samples.findLast(({ values }) => typeof values.y === 'number')) ||
+      sampleAt(point, withoutX, results, createEstimator(results, { metricOf: atEnd })),
+    seeds: () =>
+      isOnAxis ? seeds.map((curve, i) => ({ ...curve, values: reader.along(runs[i], heights.y.expr, point) })) : [],
   };
   return { samples, facts };
+}
+
+function endsApart(seeds: readonly PlacedCurve[], others: readonly PlacedCurve[]): boolean {
+  const ends = [...seeds, ...others].map(endOf);
+  return (
+    others.length > 0 &&
+    ends.some((end) => exceeds(end, ends[0], STORED_PRECISION) || exceeds(ends[0], end, STORED_PRECISION))
+  );
 }
 
 const runsAt = (point: number, { repeatsOf, finished, nRepeats }: Results): readonly SummaryRecord[] =>
@@ -117,59 +137,21 @@ const endsWithTrace = ({ trace, run }: Experiment): boolean =>
   trace !== null && !(isOperation('train', run) && budgetOf(run.stop));
 
 function asTraced(curve: PlacedCurve, { trace }: SummaryRecord): PlacedCurve {
-  if (!trace || curve.isExtended || trace.steps.length === curve.steps.length) return curve;
+  if (!trace || curve.isExtended || curve.rounds || trace.steps.length === curve.steps.length) return curve;
   const steps = curve.steps.slice(0, -1);
   return { ...curve, steps, positions: curve.positions === curve.steps ? steps : curve.positions.slice(0, -1) };
 }
 
-function createCurveReader(results: Results, experiment: Experiment) {
-  const isConstant = createConstancyTest(experiment);
-  const placedRuns = new Map<SummaryRecord, PlacedCurve | undefined>();
-
-  function read(run: SummaryRecord, name: string, pick: (samples: Samples) => number | null): number | null {
-    const metric = withoutRaw(name);
-    const curve = curveOf(run);
-    const samples = curve && samplesIn(curve, metric);
-    if (samples) return pick(samples);
-    return isConstant(run, metric) ? (run.metrics[metric] ?? null) : null;
-  }
-
-  function atStep(run: SummaryRecord, metric: string, step: number): number | null {
-    const { steps = [] } = curveOf(run) ?? {};
-    const k = indexAt(steps, step);
-    return read(run, metric, (samples) => (steps[k] === step ? samples[k] : null));
-  }
-
-  /** The values of an expression at the steps of a run, in the scope of `point`. */
-  function along(run: SummaryRecord, expr: Expr, point: number): Samples {
-    const curve = curveOf(run) as Course;
-    const isPlain =
-      expr.op === 'name' && ![...results.grid.axes, ...results.columns].some(({ name }) => name === expr.name);
-    const stored = isPlain && samplesIn(curve, withoutRaw(expr.name));
-    if (stored) return stored;
-    let current = 0;
-    const { valueOfSeed } = createEstimator(results, { metricOf: (one, metric) => atStep(one, metric, current) });
-    return curve.steps.map((step) => {
-      current = step;
-      return valueOfSeed(expr, point, run.repeat);
-    });
-  }
-
-  function overSteps(run: SummaryRecord): PlacedCurve {
-    const { steps = [] } = curveOf(run) ?? {};
-    return { steps, positions: steps, isExtended: results.outcomeOf(run) === 'reached' };
-  }
-
-  /** `undefined` unless `x` has a value at each step and never falls. */
-  function placed(run: SummaryRecord, x: Expr): PlacedCurve | undefined {
-    if (!placedRuns.has(run)) {
-      const positions = curveOf(run) && along(run, x, run.point);
-      placedRuns.set(run, positions && isAscending(positions) ? { ...overSteps(run), positions } : undefined);
-    }
-    return placedRuns.get(run);
-  }
-
-  return { read, atStep, along, overSteps, placed };
+/** The runs that the heights of a line read, such as the baseline of a ratio. */
+function runsRead(heights: readonly Expr[], point: number, results: Results): readonly SummaryRecord[] {
+  const read = new Set<SummaryRecord>();
+  const metricOf: FigureOf = (run) => {
+    read.add(run);
+    return 1;
+  };
+  const { centreOf } = createEstimator(results, { metricOf });
+  for (const height of heights) centreOf(height, point);
+  return [...read];
 }
 
 /** For figures that are metrics of bodies in which the workers differ. */

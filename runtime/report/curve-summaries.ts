@@ -1,9 +1,11 @@
 /** Adds to the lines of a chart what its sentence needs from their runs: the last values, and who reaches a common level when. */
+
 import type { Arrival, ChartSeries, SeedMean } from '../api/report.ts';
 import { spreadOf } from '../base/expr/intervals.ts';
 import type { Goal } from '../charts/drawing/metric-goal.ts';
 import { roundedUp } from '../charts/sentences/best-curve.ts';
 import type { CurveFacts, SeedCurve } from './curve-samples.ts';
+import { isGapless } from './statistics/curves.ts';
 
 /** A run stays at a level if it does not fall behind it by more than this fraction. */
 const STAYS = 0.1;
@@ -56,7 +58,9 @@ function arrivalsOf(
     if (!seeds) return undefined;
     const firsts = seeds.map(({ values }) => values.findIndex((value) => costOf(value) <= target));
     const { mean, ci95 } = spreadOf(seeds.map(({ positions }, i) => positions[firsts[i]]));
-    const isBound = seeds.some(({ steps }, i) => steps[firsts[i]] !== firsts[i]);
+    const isBound = seeds.some(
+      (seed, i) => seed.steps[0] > 0 || seed.steps.some((_, k) => k < firsts[i] && !isGapless(seed, k)),
+    );
     const isBehind = (value: number | null): boolean => costOf(value) > target + STAYS * Math.abs(target);
     const stays = seeds.map(
       ({ values, positions }) => positions[Math.min(values.findLastIndex(isBehind) + 1, positions.length - 1)],

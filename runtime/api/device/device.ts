@@ -29,6 +29,8 @@ export interface Device {
    * checkpoints, and is skipped while a run catches up with one.
    */
   unrecorded<T>(work: () => T): T | undefined;
+  /** Whether the run continues a checkpoint of 0.7.0 or earlier, which has no measurements at the ends of rounds. */
+  predatesRoundSamples(): boolean;
   /** A built-in update rule as its text. */
   buildText(rule: BoundKind<OptimizerDescriptor>): Method;
 }

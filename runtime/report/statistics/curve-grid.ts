@@ -1,14 +1,14 @@
 /** Chooses the positions on an axis at which the seeds of a point are compared. */
 import { exceeds } from '../../api/progress.ts';
-import { indexAt, type PlacedCurve, STORED_PRECISION } from './curves.ts';
+import { indexAt, locate, type PlacedCurve, STORED_PRECISION } from './curves.ts';
 
 export interface CurveGrid {
   /** The curves to read. Positions that differ only by the rounding of stored samples are made equal. */
   readonly curves: readonly PlacedCurve[];
   /** Ascending. */
   readonly positions: readonly number[];
-  /** The step of each position, if the seeds agree on it. */
-  readonly steps?: readonly number[];
+  /** Whether the seeds agree on the position of each step. */
+  readonly isAligned: boolean;
   /** From here on, some seeds have reached their target and keep their last value. */
   readonly extendedFrom?: number;
   /** Where the longest seed ends, if the grid ends much earlier. */
@@ -18,10 +18,17 @@ export interface CurveGrid {
 /** A grid hides much if it ends before this fraction of the longest seed. */
 const SHOWN_SHARE = 0.8;
 
-const endOf = ({ positions }: PlacedCurve): number => positions[positions.length - 1];
+/** Exact positions replace interpolated ones if they leave no gap larger than this share of the line. */
+const MAX_GAP = 0.25;
 
-/** It ends with the first seed that is not extended, or else with the longest. */
-export function curveGrid(seeds: readonly PlacedCurve[]): CurveGrid {
+/** A run that has used its budget has its last value until the end of that budget. */
+export function endOf({ steps, positions, heldUntil }: PlacedCurve): number {
+  const last = positions.length - 1;
+  return heldUntil?.get(steps[last]) ?? positions[last];
+}
+
+/** It ends with the first seed that is not extended, or else with the longest. `others` are read at the same positions. */
+export function curveGrid(seeds: readonly PlacedCurve[], others: readonly PlacedCurve[] = []): CurveGrid {
   const aligned = alignedCurves(seeds);
   const curves = aligned ?? seeds;
   const longest = Math.max(...curves.map(endOf));
@@ -31,11 +38,34 @@ export function curveGrid(seeds: readonly PlacedCurve[]): CurveGrid {
     ...(arrival < end && { extendedFrom: arrival }),
     ...(end < SHOWN_SHARE * longest && { hiddenUntil: longest }),
   };
-  return {
-    curves,
-    ...marks,
-    ...(aligned ? sharedSamples(aligned, end) : { positions: mergedPositions(curves, arrival, end) }),
-  };
+  const ofBudget = curves.flatMap(({ gridPositions = [] }) => gridPositions).filter((one) => !exceeds(one, end));
+  const sampled = aligned ? sharedSamples(aligned, end) : mergedPositions(curves, arrival, end);
+  const usual = union(sampled, aligned ? ofBudget.filter((one) => one === end) : ofBudget);
+  const positions = withoutInterpolation(usual, ofBudget, [...curves, ...others]) ?? usual;
+  return { curves, ...marks, positions, isAligned: aligned !== undefined };
+}
+
+/** Ascending, without positions that differ only by rounding. */
+function union(positions: readonly number[], added: readonly number[]): readonly number[] {
+  if (added.length === 0) return positions;
+  const all = Array.from(Float64Array.from([...positions, ...added]).sort());
+  return all.filter((position, k) => k === 0 || exceeds(position, all[k - 1]));
+}
+
+/** The positions at which all curves have measured values; `undefined` if they are too few to show the line. */
+function withoutInterpolation(
+  usual: readonly number[],
+  spare: readonly number[],
+  curves: readonly PlacedCurve[],
+): readonly number[] | undefined {
+  const isExact = (position: number): boolean => curves.every((curve) => Number.isInteger(locate(curve, position)));
+  if (usual.every(isExact)) return usual;
+  const exact = union(usual, spare).filter(isExact);
+  const [first, last] = [usual[0], usual[usual.length - 1]];
+  const isDense = [...exact, last].every(
+    (position, k) => position - (exact[k - 1] ?? first) <= MAX_GAP * (last - first),
+  );
+  return isDense ? exact : undefined;
 }
 
 /** `undefined` unless the same step has the same position in all seeds. */
@@ -56,17 +86,15 @@ function alignedCurves(seeds: readonly PlacedCurve[]): readonly PlacedCurve[] | 
 }
 
 /** The samples that all seeds have stored, apart from those that have already ended. Nothing is interpolated there. */
-function sharedSamples(curves: readonly PlacedCurve[], end: number): Pick<CurveGrid, 'positions' | 'steps'> {
+function sharedSamples(curves: readonly PlacedCurve[], end: number): readonly number[] {
   const longest = curves.reduce((a, b) => (Number(b.steps.at(-1)) > Number(a.steps.at(-1)) ? b : a));
-  const stepOf = new Map<number, number>();
-  for (const [k, position] of longest.positions.entries()) {
+  return [...new Set(longest.positions)].filter((position) => {
     const isStored = ({ positions }: PlacedCurve): boolean => {
       const at = indexAt(positions, position);
       return at === positions.length - 1 || positions[at] === position;
     };
-    if (!exceeds(position, end) && curves.every(isStored)) stepOf.set(position, longest.steps[k]);
-  }
-  return { positions: [...stepOf.keys()], steps: [...stepOf.values()] };
+    return !exceeds(position, end) && curves.every(isStored);
+  });
 }
 
 /** As many of the positions of all seeds as a seed has on average, with both ends and the first arrival. */

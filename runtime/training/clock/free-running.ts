@@ -1,12 +1,14 @@
 /** Workers that compute continuously and wait for nobody. Finds the one whose gradient is ready next. */
 import type { State } from '../../api/method.ts';
 import { createEarliest } from './earliest.ts';
-import type { Ledger } from './ledger.ts';
+import type { Ledger, Unfinished } from './ledger.ts';
 
 export interface FreeRunning {
   readonly state: State;
   /** Starts the next gradient of the worker that was returned last, and returns the worker that finishes next. */
   next(): number;
+  /** The gradients in progress at the latest time of the ledger; `undefined` before the first. */
+  unfinished(): Unfinished | undefined;
 }
 
 /** `draw` returns the duration of the next gradient of a worker. */
@@ -29,6 +31,13 @@ export function createFreeRunning(
   }
   return {
     state: { ...events.state, ticks, late, lastFree: last },
+    unfinished() {
+      if (last[0] < 0) return undefined;
+      const end = ledger.latest();
+      let computing = 0;
+      for (let worker = 0; worker < nWorkers; worker++) computing += Math.min(ticks[worker], end - now[worker]);
+      return { computing, communicating: 0 };
+    },
     next() {
       if (last[0] < 0) for (let worker = 0; worker < nWorkers; worker++) begin(worker);
       else begin(last[0]);

@@ -50,6 +50,14 @@ export interface TracedReduction extends Block {
 
 export type TimeMetrics = Record<(typeof TIME_METRICS)[number]['name'], number>;
 
+/** Ticks of all workers in work that they have begun, and that is only booked when it ends. */
+export interface Unfinished {
+  readonly computing: number;
+  readonly communicating: number;
+}
+
+const ALL_FINISHED: Unfinished = { computing: 0, communicating: 0 };
+
 export interface Ledger {
   readonly state: State;
   /** Ticks, by worker. */
@@ -107,7 +115,7 @@ export interface Ledger {
   /** Ticks, time at which the last worker has finished. */
   latest(): number;
   /** `delay`: ticks by which all workers are late. */
-  measure(delay?: number): TimeMetrics;
+  measure(delay?: number, unfinished?: Unfinished): TimeMetrics;
 }
 
 const [COMPUTING, SENDING, EXPOSED, BYTES] = [0, 1, 2, 3];
@@ -236,17 +244,18 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
     sent: () => totals[BYTES],
     computed: () => totals[COMPUTING] / nWorkers,
     latest,
-    measure(delay = 0) {
+    measure(delay = 0, unfinished = ALL_FINISHED) {
       const wall = latest() + delay;
       const exposed = expected.reduce(
         (sum, { at: end, sending }, worker) => sum + Math.min(sending, Math.max(0, end - now[worker])),
-        totals[EXPOSED],
+        totals[EXPOSED] + unfinished.communicating,
       );
-      const used = totals[COMPUTING] + exposed;
+      const computed = totals[COMPUTING] + unfinished.computing;
+      const used = computed + exposed;
       return {
         elapsedTime: secondsOf(wall),
-        computeTime: secondsOf(totals[COMPUTING] / nWorkers),
-        communicationTime: secondsOf(totals[SENDING] / nWorkers),
+        computeTime: secondsOf(computed / nWorkers),
+        communicationTime: secondsOf((totals[SENDING] + unfinished.communicating) / nWorkers),
         exposedCommunication: secondsOf(exposed / nWorkers),
         idleShare: wall === 0 ? 0 : Math.max(0, 1 - used / (nWorkers * wall)),
         bytesSent: totals[BYTES],

@@ -8,7 +8,7 @@ import type { Sending } from '../../api/team.ts';
 import type { Path, Route, Traffic } from '../../api/traffic.ts';
 import { createEarliest } from './earliest.ts';
 import type { Downtime } from './failures.ts';
-import type { Tracer } from './ledger.ts';
+import type { Tracer, Unfinished } from './ledger.ts';
 import { arrivalOf, type Transport } from './links/transport.ts';
 import { ticksOf, toleranceAt } from './ticks.ts';
 
@@ -30,7 +30,7 @@ export interface Served {
   worker: number;
   /** The workers that begin their next gradient at the iterate after this one. */
   beginning: readonly number[];
-  /** For the last cycle of the worker, in ticks: its compute time, and the time from then until the server had processed its gradient. */
+  /** For the last cycle of the worker, in ticks: its compute time, and the time of its download, its upload and the server's update. */
   computed: number;
   waited: number;
   /** B, of all messages since the previous gradient was processed. */
@@ -45,6 +45,8 @@ export interface Server {
   readonly state: State;
   /** The next gradient that the server processes. Returns the same object each time. */
   serve(rounds?: ServedRounds): Served;
+  /** The cycles whose gradients the server has not processed, until the time `end` of its last update. */
+  unfinishedAt(end: number): Unfinished;
   /** The last update takes `ticks` longer. */
   extendUpdate(ticks: number): Served;
   /** The next computation of a worker takes `ticks` longer. */
@@ -55,7 +57,7 @@ export interface Server {
  * What a worker does until its event: it computes, its gradient is being sent, or an iterate is being sent back. Waiting workers have no
  * event.
  */
-const [COMPUTES, SENDS, RECEIVES] = [0, 1, 2];
+const [COMPUTES, SENDS, RECEIVES, WAITS] = [0, 1, 2, 3];
 
 export function createServer({
   nWorkers,
@@ -78,6 +80,9 @@ export function createServer({
   const computing = new Float64Array(nWorkers);
   /** Ticks, by worker: see `extendRound`. */
   const owed = new Float64Array(nWorkers);
+  /** Ticks, by worker: when its download has begun, and when its computation has begun and ended. */
+  const releasedAt = new Float64Array(nWorkers);
+  const startedAt = new Float64Array(nWorkers);
   const doneAt = new Float64Array(nWorkers);
   /** The number of processed gradients of each worker, and the step of its iterate. */
   const taken = new Float64Array(nWorkers);
@@ -149,11 +154,33 @@ export function createServer({
       if (events.times[worker] === Number.POSITIVE_INFINITY && taken[worker] - least <= ahead) begin(worker, at);
     }
   }
+  function unfinishedAt(end: number): Unfinished {
+    const sum = { computing: 0, communicating: 0 };
+    for (let worker = 0; worker < nWorkers; worker++) {
+      const due = events.times[worker];
+      if (doing[worker] === WAITS || startedAt[worker] === Infinity) continue;
+      if (doing[worker] === RECEIVES) {
+        // Behind a long queue, a cycle can begin before its times are drawn. The previous cycle stands in for it.
+        const busy = Math.max(0, end - due);
+        const computed = Math.min(computing[worker], Math.max(0, busy - (startedAt[worker] - releasedAt[worker])));
+        sum.computing += computed;
+        sum.communicating += busy - computed;
+        continue;
+      }
+      const uploadFrom = doing[worker] === SENDS && due < Infinity ? doneAt[worker] : due;
+      sum.computing += Math.min(computing[worker], Math.max(0, end - startedAt[worker]));
+      sum.communicating += Math.min(end, startedAt[worker]) - releasedAt[worker] + Math.max(0, end - uploadFrom);
+    }
+    return sum;
+  }
 
   return {
+    unfinishedAt,
     state: {
       doing,
       computing,
+      releasedAt,
+      startedAt,
       doneAt,
       taken,
       version,
@@ -187,6 +214,8 @@ export function createServer({
           const start = version[worker] === 0 ? now : send('back', worker, now);
           computing[worker] = computeTicks(worker, rounds);
           doing[worker] = COMPUTES;
+          releasedAt[worker] = now;
+          startedAt[worker] = start;
           const done = start + computing[worker];
           events.set(worker, done + (downtime?.during(worker, computing[worker], start) ?? 0));
           tracer?.add(worker, 'computing', start, done);
@@ -200,12 +229,13 @@ export function createServer({
           served.worker = worker;
           served.beginning = beginning;
           served.computed = computing[worker];
-          served.waited = end - doneAt[worker];
+          served.waited = end - doneAt[worker] + (startedAt[worker] - releasedAt[worker]);
           served.staleness = server[STEPS] - version[worker];
           served.at = end;
           server[FREE] = end;
           server[STEPS]++;
           taken[worker]++;
+          doing[worker] = WAITS;
           events.set(worker, Number.POSITIVE_INFINITY);
           if (ahead === Number.POSITIVE_INFINITY) begin(active?.after(worker) ?? worker, end);
           else {

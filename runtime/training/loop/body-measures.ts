@@ -1,19 +1,23 @@
 /** Adds the metrics that `measure` lines of bodies define to a run. Each is evaluated when it is read. */
 import type { ProblemMetric } from '../../api/problem.ts';
-import { type Course, rangeNames } from '../../api/training.ts';
+import { rangeNames, type StepSamples } from '../../api/training.ts';
 import { finiteOrNull } from './folds.ts';
 
 export interface BodyMeasures {
   readonly names: readonly string[];
   /** Mean, lowest and highest value over the workers in the last step that has reached the line; NaN without one. */
   read(name: string, isPreview?: boolean): readonly [number, number, number];
+  /** The values so far, as previews that later steps do not change. */
+  frozen(): MeasureValues;
 }
+
+export type MeasureValues = Pick<BodyMeasures, 'names' | 'read'>;
 
 /** In the order of `valuesWith`. */
 export const columnsOf = ({ names }: BodyMeasures): readonly ProblemMetric[] =>
   names.flatMap((name) => [name, ...rangeNames(name)]).map((name) => ({ name, unit: '', doc: '', fold: 'last' }));
 
-export const valuesWith = (values: Float64Array, { names, read }: BodyMeasures): Float64Array =>
+export const valuesWith = (values: Float64Array, { names, read }: MeasureValues): Float64Array =>
   Float64Array.from([...values, ...names.flatMap((name) => read(name))]);
 
 /** Adds the metrics as getters, so that a condition only evaluates those that it reads. They hide other metrics. */
@@ -26,7 +30,7 @@ export function addGetters(record: Record<string, number | null>, { names, read 
 }
 
 /** Removes the ranges of metrics in which the workers never differ. */
-export function withoutEmptyRanges<T extends Course>(course: T, measures: BodyMeasures | undefined): T {
+export function withoutEmptyRanges<T extends StepSamples>(course: T, measures: BodyMeasures | undefined): T {
   const { values } = course;
   const empty = (measures?.names ?? [])
     .map(rangeNames)

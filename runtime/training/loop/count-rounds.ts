@@ -4,12 +4,19 @@ import type { RunClock } from '../clock/clock.ts';
 
 export interface CountingClock extends RunClock {
   rounds(): number;
+  /** Delayed communications whose results have not been applied. Bytes are summed over the workers. */
+  readonly inFlight: Readonly<Record<'rounds' | 'uploaded' | 'downloaded', number>>;
 }
 
 export function countRounds(clock: RunClock): CountingClock {
   const rounds = new Float64Array(1);
   /** Whether the next collective joins the round of the previous one. */
   let isOpen = false;
+  /** The round of the latest collective. */
+  let current = { nInFlight: 0 };
+  const inFlight = { rounds: 0, uploaded: 0, downloaded: 0 };
+  /** For the calls of `Clock.send`, which are received in order. */
+  const receivers: (() => void)[] = [];
 
   function endRound(): void {
     isOpen = false;
@@ -21,6 +28,29 @@ export function countRounds(clock: RunClock): CountingClock {
     if (isOpen || participants?.senders?.length === 0) return;
     countOne();
     isOpen = true;
+    if (current.nInFlight > 0) current = { nInFlight: 0 };
+  }
+  /** `send` starts a collective, and returns the function that receives it. */
+  function countDelayed(send: Channel['send'], participants?: Participants): () => void {
+    if (participants?.senders?.length === 0) return send(participants);
+    countCollective();
+    const { payload } = clock.ledger;
+    const before = payload.slice();
+    const receive = send(participants);
+    const [uploaded, downloaded] = payload.map((bytes, i) => bytes - before[i]);
+    const round = current;
+    if (round.nInFlight++ === 0) inFlight.rounds++;
+    inFlight.uploaded += uploaded;
+    inFlight.downloaded += downloaded;
+    return preceded(receive, () => {
+      if (--round.nInFlight === 0) inFlight.rounds--;
+      inFlight.uploaded -= uploaded;
+      inFlight.downloaded -= downloaded;
+    });
+  }
+  function sendToAll(): () => void {
+    clock.send();
+    return clock.receive;
   }
   function countedExchanges(channel: Channel | RunClock) {
     return {
@@ -39,12 +69,16 @@ export function countRounds(clock: RunClock): CountingClock {
       return clock.step;
     },
     rounds: () => rounds[0],
+    inFlight,
     begin: preceded(clock.begin, endRound),
     compute: preceded(clock.compute, endRound),
     computeAll: preceded(clock.computeAll, endRound),
-    // Each step of asynchronous workers reports one reduction too.
-    reduce: preceded(clock.reduce, countCollective),
-    send: preceded(clock.send, countCollective),
+    serve: preceded(clock.serve, () => countCollective()),
+    reduce: clock.isAsynchronous ? clock.reduce : preceded(clock.reduce, countCollective),
+    send() {
+      receivers.push(countDelayed(sendToAll));
+    },
+    receive: () => (receivers.shift() ?? clock.receive)(),
     endStep() {
       clock.endStep?.();
       endRound();
@@ -58,7 +92,7 @@ export function countRounds(clock: RunClock): CountingClock {
         ...channel,
         ...countedExchanges(channel),
         reduce: preceded(channel.reduce, countCollective),
-        send: preceded(channel.send, countCollective),
+        send: (participants) => countDelayed(channel.send, participants),
         push: preceded(channel.push, countOne),
       };
     },

@@ -27,20 +27,50 @@ const reductionCounter =
   (step: number): number =>
     Math.floor(step * reductions + ROUNDING);
 
-/** Returns the `PAYLOAD_METRICS` after a number of steps. */
-export type PayloadMeter = (nSteps: number) => Record<(typeof PAYLOAD_METRICS)[number]['name'], number>;
+type Payload = Record<(typeof PAYLOAD_METRICS)[number]['name'], number>;
 
-/** A run without simulated time does not report its steps, so that it can use the fast loops of its method. */
-export function payloadMeter(clock: CountingClock, facts: OptimizerFacts, declared: DeclaredMessages): PayloadMeter {
+/** Reads the `PAYLOAD_METRICS` after a number of steps. */
+export interface PayloadMeter {
+  sent(nSteps: number): Payload;
+  /** Without delayed communications whose results have not been applied. */
+  completed(nSteps: number): Payload;
+  isInFlight(): boolean;
+  /** Whether the facts of the method say that each step completes its own communication. */
+  readonly isInEveryStep: boolean;
+}
+
+/** A run that does not report its steps to the clock can use the fast loops of its method. */
+export function payloadMeter(
+  clock: CountingClock,
+  facts: OptimizerFacts,
+  declared: DeclaredMessages,
+  reportsSteps: boolean,
+): PayloadMeter {
+  const { inFlight } = clock;
   const { payload, now } = clock.ledger;
+  const { talks, exchanges = 1, reductions = 1, meets, hasFlowTime } = facts;
   const reducedUntil = reductionCounter(facts);
-  return (nSteps) => {
-    const unreported = clock.isRunning ? undefined : declaredPayload(declared, reducedUntil, nSteps);
+  function sent(nSteps: number): Payload {
+    const unreported = reportsSteps ? undefined : declaredPayload(declared, reducedUntil, nSteps);
     return {
       bytesUploaded: (payload[0] + (unreported?.uploaded ?? 0)) / now.length,
       bytesDownloaded: (payload[1] + (unreported?.downloaded ?? 0)) / now.length,
       communicationRounds: clock.rounds() + (unreported ? Math.min(nSteps, reducedUntil(nSteps)) : 0),
     };
+  }
+  return {
+    sent,
+    completed(nSteps) {
+      const all = sent(nSteps);
+      if (inFlight.rounds === 0) return all;
+      return {
+        bytesUploaded: all.bytesUploaded - inFlight.uploaded / now.length,
+        bytesDownloaded: all.bytesDownloaded - inFlight.downloaded / now.length,
+        communicationRounds: all.communicationRounds - inFlight.rounds,
+      };
+    },
+    isInFlight: () => inFlight.rounds > 0,
+    isInEveryStep: talks === 'neighbours' ? exchanges > 0 || Boolean(meets || hasFlowTime) : reductions >= 1,
   };
 }
 

@@ -2,7 +2,7 @@
  * The curve of a running training, with a bounded number of samples. The recorded samples of a long run are minutes
  * apart, so further steps are measured within a time budget. These previews are never part of a result.
  */
-import type { Course, KeptOfRun, Trace } from '../../api/training.ts';
+import type { Course, KeptOfRun, StepSamples, Trace } from '../../api/training.ts';
 
 const MAX_TRACE_SAMPLES = 200;
 const MAX_PREVIEWS = 100;
@@ -48,16 +48,29 @@ export function createLiveCurve(source: CurveSource, clock: { now(): number }, s
       dueAt = now + TIME_PER_PREVIEW * (clock.now() - now);
       if (previews.length > MAX_PREVIEWS) previews.splice(densestOf(previews), 1);
     }
-    return { course: courseOf([...(course ? samplesOf(course) : []), ...previews]) };
+    return { course: { ...course, ...courseOf([...(course ? samplesOf(course) : []), ...previews]) } };
   };
 }
 
-function thinnedTrace({ every, steps, values }: Trace): Trace {
-  const stride = 2 ** Math.max(0, Math.ceil(Math.log2(steps.length / MAX_TRACE_SAMPLES)));
+const strideFor = ({ steps }: StepSamples): number =>
+  2 ** Math.max(0, Math.ceil(Math.log2(steps.length / MAX_TRACE_SAMPLES)));
+
+function thinnedTrace(trace: Trace): Trace {
+  const { every, atRounds } = trace;
+  return {
+    every: every * strideFor(trace),
+    ...thinnedSamples(trace),
+    ...(atRounds && { atRounds: thinnedSamples(atRounds) }),
+  };
+}
+
+function thinnedSamples(curve: StepSamples): StepSamples {
+  const { steps, values } = curve;
+  const stride = strideFor(curve);
   const thinned = <T>(all: readonly T[]): T[] =>
     Array.from({ length: Math.ceil(all.length / stride) }, (_, i) => all[i * stride]);
   const columns = Object.entries(values).map(([name, column]) => [name, thinned(column)]);
-  return { every: every * stride, steps: thinned(steps), values: Object.fromEntries(columns) };
+  return { steps: thinned(steps), values: Object.fromEntries(columns) };
 }
 
 /** The index of the inner sample whose neighbours are closest. */

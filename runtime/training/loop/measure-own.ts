@@ -7,11 +7,12 @@ import type { Training } from './start-training.ts';
 
 /** Returns the function that writes `metrics` to `out`. Workers without a value, such as clients without test samples, are left out. */
 export function createOwnMeasure(
-  { problem, optimizerRun, nWorkers }: Training,
+  { problem, nWorkers }: Training,
+  rows: Float64Array,
   ofProblem: readonly ProblemMetric[],
   metrics: readonly OwnMetric[],
 ): (at: Standing, out: Float64Array) => void {
-  const models = rowViews(problem.dimension)(optimizerRun.x);
+  const models = rowViews(problem.dimension)(rows);
   const values = new Float64Array(ofProblem.length);
   function onAllData(x: Float64Array, at: Standing): Partial<LocalMetrics> {
     writeMeasured(problem.measure(x, { ...at, rows: x, nRows: 1 }, values), ofProblem, values);

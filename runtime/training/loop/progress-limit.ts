@@ -1,8 +1,10 @@
 /**
- * Finds the last step of a run that does not exceed an amount of progress. That is only known one step later, so the
+ * Finds the step at which a run is read for an amount of progress. That is often only known at a later step, so the
  * loop measures each step that may be the last. If an unexpectedly large step comes first, the run is repeated.
  */
-import { exceeds, type Progress } from '../../api/progress.ts';
+
+import { exceeds, PROGRESS_AXES, type Progress } from '../../api/progress.ts';
+import { type AxisPosition, followAxis } from './axis-position.ts';
 import { runLengthOf } from './long-run.ts';
 import type { Training } from './start-training.ts';
 
@@ -12,12 +14,13 @@ export type LastSteps = Map<string, number>;
 export interface ProgressLimit {
   /** Must be called once after each step, and at the start. */
   update(step: number): void;
-  /** NaN if the run does not have the axis. */
-  readonly used: number;
+  readonly position: AxisPosition;
   readonly isExceeded: boolean;
-  /** Whether the next step may exceed the limit. */
+  /** The latest step that has a value on the axis and fits. */
+  readonly lastStep: number;
+  /** Whether the current step may be the last such step. */
   readonly mayBeLast: boolean;
-  /** Whether it is known to do so. */
+  /** Whether it is known to be. */
   readonly isLast: boolean;
 }
 
@@ -31,41 +34,36 @@ export function createProgressLimit(
   { axis, amount }: Progress,
   lastSteps: LastSteps,
 ): ProgressLimit {
-  const read = meterOf(training, axis);
+  const position = followAxis(training, axis);
   const key = `${axis} ${amount}`;
   const known = axis === 'step' ? Math.floor(amount) : lastSteps.get(key);
   const { measureCost } = runLengthOf(training);
-  let largest = 0;
+  const { countsCommunication = false } = PROGRESS_AXES[axis];
+  /** Steps can take no time, but no communication fits after this amount. */
+  const isFull = (used: number): boolean =>
+    axis === 'communicationRounds' ? exceeds(used + 1, amount) : countsCommunication && !exceeds(amount, used);
   let nMeasured = 0;
   const limit = {
-    used: 0,
+    position,
     isExceeded: false,
+    lastStep: 0,
     mayBeLast: false,
     isLast: false,
     update(step: number): void {
-      const used = read(step);
-      largest = Math.max(largest, used - limit.used);
-      limit.used = used;
+      limit.mayBeLast = false;
+      if (!position.update(step)) return;
+      const { used, largestIncrement } = position;
       limit.isExceeded = step > 0 && exceeds(used, amount);
-      if (limit.isExceeded) lastSteps.set(key, step - 1);
-      const isNear = used + MARGIN * largest > amount && (nMeasured - FREE_MEASUREMENTS) * measureCost < step;
-      limit.isLast = step === known;
-      limit.mayBeLast = known === undefined ? isNear : limit.isLast;
+      if (limit.isExceeded) {
+        lastSteps.set(key, limit.lastStep);
+        return;
+      }
+      const isNear = used + MARGIN * largestIncrement > amount && (nMeasured - FREE_MEASUREMENTS) * measureCost < step;
+      limit.lastStep = step;
+      limit.isLast = step === known || isFull(used);
+      limit.mayBeLast = limit.isLast || (known === undefined && isNear);
       if (limit.mayBeLast) nMeasured++;
     },
   };
   return limit;
-}
-
-function meterOf({ clock, epochs, measurePayload }: Training, axis: Progress['axis']): (step: number) => number {
-  switch (axis) {
-    case 'step':
-      return (step) => step;
-    case 'epochs':
-      return () => epochs?.read() ?? Number.NaN;
-    case 'wallClock':
-      return () => (clock.isRunning ? clock.elapsed() : Number.NaN);
-    default:
-      return (step) => measurePayload?.(step)[axis] ?? Number.NaN;
-  }
 }

@@ -31,7 +31,7 @@ const UNITS = { epochs: 'epochs', wallClock: 's', communicationRounds: 'rounds',
 const READS_ALL = 'let read = epochs + communicationRounds + bytesUploaded / 1 B';
 
 describe('a budget', () => {
-  itLong('ends a run with the last step that fits, which equals the beginning of a longer run', async () => {
+  itLong('ends a run with the last step or round that fits, which equals the beginning of a longer run', async () => {
     const random = seededStream('budgets');
     for (let i = 0; i < cases(60); i++) {
       const training = `train ${PROBLEM} with ${TRAININGS[i % TRAININGS.length]}`;
@@ -45,7 +45,11 @@ describe('a budget', () => {
       const near = pick(random, [22, 5 + random.integer(45)]);
       const between = (used[near] + used[near + 1]) / 2;
       const amount = axis === 'communicationRounds' ? used[near] : pick(random, [used[near], between]);
-      const last = used.findLastIndex((value) => value <= amount);
+      const stepAt = (position: number): number => {
+        const fitting = used.findLastIndex((value) => value <= position * (1 + 1e-9));
+        return axis === 'communicationRounds' || axis === 'bytesUploaded' ? used.indexOf(used[fitting]) : fitting;
+      };
+      const last = stepAt(amount);
       const hasTarget = axis === 'epochs' || random.integer(2) === 0;
       const end = `${hasTarget ? 'until loss < 1e-30 within' : 'for'} ${amount} ${UNITS[axis]}`;
       const { experiment, records } = await run(end, 'measure trace(every: 4)');
@@ -54,9 +58,11 @@ describe('a budget', () => {
       assert.equal(metrics.steps, last, where);
       for (const name of ['loss', 'elapsedTime', 'epochs', 'bytesUploaded', 'bytesSent', 'communicationRounds'])
         assert.equal(metrics[name], values[name][last], `${name} of ${where}`);
+      const ofGrid = trace?.grid?.positions.map(stepAt) ?? [];
+      assert.deepEqual(trace?.grid?.steps, ofGrid, where);
       assert.deepEqual(
         trace?.values.loss,
-        values.loss.filter((_, step) => step % 4 === 0 && step <= last),
+        values.loss.filter((_, step) => (step % 4 === 0 && step <= last) || ofGrid.includes(step)),
         where,
       );
       assert.equal(createReport(experiment, records).rows[0].outcome, hasTarget ? 'missed' : undefined, where);

@@ -8,11 +8,14 @@ import type { Device, DeviceLink, Recording } from '../../../api/device/device.t
 
 /** Operations after which the queue is sent without a question. */
 const MAX_QUEUED = 2000;
+/** Begins the digests of runs that measure at the ends of rounds. A run continues in the way of its checkpoint. */
+const DIGEST_PREFIX = '2:';
 
 /** The checkpoint is from a run with other operations. */
 export class StaleCheckpoint extends Error {}
 
-export interface OperationQueue extends Pick<Device, 'enqueue' | 'ask' | 'connect' | 'unrecorded'> {
+export interface OperationQueue
+  extends Pick<Device, 'enqueue' | 'ask' | 'connect' | 'unrecorded' | 'predatesRoundSamples'> {
   /** Sends what is left. @throws StaleCheckpoint if the run has ended before its checkpoint */
   finish(): void;
   close(keepsCheckpoint: boolean): void;
@@ -36,8 +39,9 @@ export function createOperationQueue(checkpoint: string | undefined): OperationQ
   /** After a failed batch, the tensors are incomplete, even if a caller has caught the error. */
   let failure: unknown;
   let answers = new Map<number, unknown>();
+  let prefix = DIGEST_PREFIX;
 
-  const digest = (): string => bytesToHex(hash.clone().digest());
+  const digest = (): string => prefix + bytesToHex(hash.clone().digest());
 
   function add(operation: readonly unknown[]): void {
     const text = JSON.stringify(operation, encoded);
@@ -72,7 +76,9 @@ export function createOperationQueue(checkpoint: string | undefined): OperationQ
       recording = checkpoint === undefined ? null : link.resume(checkpoint);
       answers = new Map(recording?.answers);
       if (recording) queue = [];
+      if (recording && !recording.digest.startsWith(DIGEST_PREFIX)) prefix = '';
     },
+    predatesRoundSamples: () => prefix === '',
     enqueue(...operation) {
       add(operation);
       if (link && queue.length >= MAX_QUEUED) send();

@@ -1,5 +1,5 @@
-/** Ends a run with the last step that fits its budget of time, rounds or bytes. */
-import type { Progress } from '../../../api/progress.ts';
+/** Ends a run with the last step that fits its time, or with the last communication that fits its rounds or bytes. */
+import { exceeds, PROGRESS_AXES, type Progress } from '../../../api/progress.ts';
 import type { TrainingResult } from '../../../api/training.ts';
 import { createBudgetCheck } from '../check-budget.ts';
 import { createProgressLimit, type LastSteps } from '../progress-limit.ts';
@@ -8,6 +8,8 @@ import { NEEDS_REPEAT, type ObservedRun, type Observer } from './observer.ts';
 export interface BudgetObserver extends Observer {
   /** Must be called before any observer sees a step. If the step exceeds the budget, it returns the result of the run. */
   charge(step: number): TrainingResult | undefined;
+  /** Replaces a result from the local steps of a round that will not fit, such as their divergence. */
+  confine(result: TrainingResult, step: number): TrainingResult;
   used(): number;
 }
 
@@ -18,23 +20,33 @@ export function observeBudget(
   lastSteps: LastSteps,
 ): BudgetObserver {
   const limit = createProgressLimit(run.training, budget, lastSteps);
+  const { position } = limit;
   const check = createBudgetCheck(run.training, budget, hasTarget);
   /** The result if no later step turns out to fit. */
   let withinBudget: TrainingResult | undefined;
   return {
-    used: () => limit.used,
+    used: () => position.used,
     charge(step) {
       limit.update(step);
       if (limit.isExceeded) return withinBudget ?? NEEDS_REPEAT;
-      check(step, limit.used);
+      check(step, position.used);
       return undefined;
+    },
+    confine(result, step) {
+      const isBeyond = step > position.step && exceeds(position.used + position.increment, budget.amount);
+      return (isBeyond && withinBudget) || result;
     },
     nextStep: (step) => step + 1,
     prepare: () => limit.mayBeLast,
     observe(step) {
-      if (run.isLast) return undefined;
-      withinBudget = limit.mayBeLast ? run.endAt(step, !hasTarget) : undefined;
+      if (run.isLast || step !== position.step) return undefined;
+      withinBudget = limit.mayBeLast ? run.endAt({ step, hasArrived: !hasTarget, isAtBudget: true }) : undefined;
       return limit.isLast ? withinBudget : undefined;
+    },
+    result({ step, isAtBudget, metrics }): undefined {
+      // A run that ends here has no need for the messages that are still in flight.
+      if (isAtBudget && PROGRESS_AXES[budget.axis].countsCommunication)
+        Object.assign(metrics, run.meter.completedPayload(step));
     },
   };
 }

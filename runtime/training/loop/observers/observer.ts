@@ -9,14 +9,14 @@ export type MetricRecord = Record<string, number | null>;
 export interface Observer {
   /** The step of the next pause that it needs; `NEVER` for none. */
   nextStep(step: number): number;
-  /** Called before the measurement. Returns whether it needs the metrics of this step. */
+  /** Called before the measurement, for the last observer first. Returns whether it needs the metrics of this step. */
   prepare(step: number): boolean;
   /** Called after the measurement, if there was one. A returned result ends the run. */
   observe(step: number): TrainingResult | undefined;
   /** Adds the metrics that it defines, and that conditions can read. */
   addMetrics?(record: MetricRecord): void;
-  /** Its part of the result if the run ends here. The run must be able to go on afterwards. */
-  result?(end: RunEnd): Partial<TrainingResult> | undefined;
+  /** Completes `metrics`, and returns its part of the result if the run ends here. The run must be able to go on afterwards. */
+  result?(end: RunEnd & { readonly metrics: MetricRecord }): Partial<TrainingResult> | undefined;
 }
 
 export const NEVER = Number.POSITIVE_INFINITY;
@@ -25,8 +25,8 @@ export interface RunEnd {
   readonly step: number;
   /** Whether the run has reached its target or, without one, its full length. */
   readonly hasArrived: boolean;
-  /** The final metrics, which observers complete. */
-  readonly metrics: MetricRecord;
+  /** Whether it ends because nothing more fits its budget of time, rounds or bytes. */
+  readonly isAtBudget?: boolean;
 }
 
 /** The run in the current pause. */
@@ -43,7 +43,7 @@ export interface ObservedRun {
   /** The result of a run that is cut short here. */
   resultAt(step: number): TrainingResult;
   /** The result of a run that ends here. It also passes the iterate to `onEnd`. */
-  endAt(step: number, hasArrived: boolean): TrainingResult;
+  endAt(end: RunEnd): TrainingResult;
 }
 
 export const NEEDS_REPEAT: TrainingResult = { metrics: {}, needsRepeat: true };

@@ -1,10 +1,9 @@
-/** Metrics such as `loss[wallClock: 60 s]`: the value after the last step that does not exceed an amount of progress. */
+/** Metrics such as `loss[wallClock: 60 s]`: the value of a run at an amount of progress. */
 
-import { exceeds, type Progress } from '../../../api/progress.ts';
+import { exceeds, PROGRESS_AXES, type Progress } from '../../../api/progress.ts';
 import type { Metrics } from '../../../api/run.ts';
 import { finiteOrNull } from '../folds.ts';
 import { createProgressLimit, type LastSteps } from '../progress-limit.ts';
-import type { Training } from '../start-training.ts';
 import type { Stop } from '../train.ts';
 import { NEEDS_REPEAT, NEVER, type ObservedRun, type Observer } from './observer.ts';
 
@@ -20,7 +19,7 @@ export function observeProbes(
   { until, budget }: Stop,
   lastSteps: LastSteps,
 ): Observer {
-  const trackers = probes.map((probe) => trackProbe(run.training, probe, lastSteps));
+  const trackers = probes.map((probe) => trackProbe(run, probe, lastSteps));
   let isProbed = false;
   return {
     nextStep: (step) => (trackers.some((tracker) => tracker.isOpen()) ? step + 1 : NEVER),
@@ -56,27 +55,30 @@ interface ProbeTracker {
   value(last: Metrics, coversAll: (at: Progress) => boolean): number | null;
 }
 
-function trackProbe(training: Training, { name, at, read }: Probe, lastSteps: LastSteps): ProbeTracker {
+function trackProbe({ training, meter }: ObservedRun, { name, at, read }: Probe, lastSteps: LastSteps): ProbeTracker {
   const limit = createProgressLimit(training, at, lastSteps);
+  const { countsCommunication } = PROGRESS_AXES[at.axis];
   const readNumber = (metrics: Metrics): number | null => finiteOrNull(Number(read(metrics)));
   let measured: { readonly step: number; readonly value: number | null } | undefined;
-  let isMissed = false;
-  const isOpen = (): boolean => !limit.isExceeded && !Number.isNaN(limit.used);
+  let isClosed = at.amount < 0;
   return {
     name,
-    isOpen,
+    isOpen: () => !isClosed,
     update(step) {
       limit.update(step);
-      isMissed = limit.isExceeded && at.amount >= 0 && measured?.step !== step - 1;
-      return isOpen() && limit.mayBeLast;
+      isClosed = limit.isExceeded || Number.isNaN(limit.position.used);
+      return !isClosed && limit.mayBeLast;
     },
     add(step, metrics) {
-      if (isOpen() && at.amount >= 0) measured = { step, value: readNumber(metrics) };
+      if (isClosed || step !== limit.lastStep) return;
+      const completed = countsCommunication && meter.completedPayload(step);
+      measured = { step, value: readNumber(completed ? { ...metrics, ...completed } : metrics) };
+      if (countsCommunication) isClosed = limit.isLast;
     },
-    isMissed: () => isMissed,
+    isMissed: () => limit.isExceeded && measured?.step !== limit.lastStep,
     value(last, coversAll) {
-      if (!isOpen()) return limit.isExceeded ? (measured?.value ?? null) : null;
-      return limit.isLast || !exceeds(at.amount, limit.used) || coversAll(at) ? readNumber(last) : null;
+      if (isClosed) return measured?.value ?? null;
+      return limit.isLast || !exceeds(at.amount, limit.position.used) || coversAll(at) ? readNumber(last) : null;
     },
   };
 }

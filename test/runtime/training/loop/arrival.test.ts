@@ -11,7 +11,7 @@ describe('the condition of `until`', () => {
     it(`${isReached ? 'holds' : 'does not hold'} for the mean of the models ${rows.join(' and ')} after an average`, () => {
       const training = {
         exchanges: 'everyone',
-        clock: { hasReduced: () => true },
+        clock: { takeReduced: () => 'whole' },
         optimizerRun: { x: Float64Array.from(rows), nRows: 2 },
         problem: { measure: (x: Float64Array) => ({ loss: Math.abs(x[0] - 1) }) },
       } as unknown as Training;
