@@ -45,6 +45,7 @@ import { suppressWarnings, UNNECESSARY } from './suppression/suppress-warnings.t
 import { divisionComments } from './syntax/division-comments.ts';
 import { type Section, sectionsOf } from './syntax/sections.ts';
 import { type MarkedIssue, syntaxErrors } from './syntax/syntax-errors.ts';
+import { lostTexCommands } from './syntax/tex-in-texts.ts';
 
 /** Data of a diagnostic for its quick fixes. */
 export interface DiagnosticData {
@@ -168,12 +169,13 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
     const catalog = this.catalogs(document);
     const all = await this.withSyntaxErrors(document, await super.validateDocument(...args), token);
     const found = withPendingAsInformation(all, catalog);
-    const divisions = divisionComments(document.textDocument.getText()).map(({ issue, start, end }) =>
+    const text = document.textDocument.getText();
+    const lexical = [...divisionComments(text), ...lostTexCommands(text)].map(({ issue, start, end }) =>
       this.diagnosticOf(issue, rangeOfOffsets(document, start, end)),
     );
     const isUnreported = ({ range: { start } }: Diagnostic): boolean =>
       !found.some(({ range }) => range.start.line === start.line && range.start.character === start.character);
-    const said = suppressWarnings([...found, ...divisions.filter(isUnreported)], document.textDocument, {
+    const said = suppressWarnings([...found, ...lexical.filter(isUnreported)], document.textDocument, {
       codes: DIAGNOSTIC_CODES,
       isComplete: () => !lacksModels(document) && !catalog.pending?.() && this.background().knowsAll(document),
       diagnosticOf: (issue, start, end) => this.diagnosticOf(issue, rangeOfOffsets(document, start, end)),

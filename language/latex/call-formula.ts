@@ -58,6 +58,7 @@ function batchFormula({ fresh, batch, samples }: Arguments, notation: Notation):
     legend.add('indices after a semicolon select local samples');
     return formula(samples, notation);
   }
+  if (!batch && notation.isDeterministic) return undefined;
   if (batch && !isSet(batch)) {
     legend.add(`$${symbol('objective function', symbol('worker'))}$ with one argument uses all local samples`);
     return undefined;

@@ -12,8 +12,9 @@ import { elaborated } from '../document-analysis.ts';
 import type * as ast from '../generated/ast.ts';
 import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
 import { primitiveOf, resolveName } from '../semantics/names/resolve.ts';
-import { algorithmBox, type BodyUse, printableBodies, referencesIn } from './algorithm-box.ts';
+import { algorithmBox, type BodyUse, printableBodies, referencesIn, showsAsynchrony } from './algorithm-box.ts';
 import type { Averaging } from './averaging.ts';
+import type { GradientSource } from './gradient-source.ts';
 import { givenArguments, kindText, methodsOf, type UsedArgument, type UsedKind } from './methods-of-experiment.ts';
 
 export interface ExperimentBoxes {
@@ -69,7 +70,12 @@ export async function experimentBoxes(
   }
 
   /** `workers` are given for the outermost optimizer. `around` is what the optimizers around this one could not show. */
-  async function add(kind: UsedKind, workers?: UsedKind, around?: readonly string[]): Promise<void> {
+  async function add(
+    kind: UsedKind,
+    gradients: GradientSource,
+    workers?: UsedKind,
+    around?: readonly string[],
+  ): Promise<void> {
     const source = await sourceOf(kind);
     const descriptor = kind.body ? undefined : catalog.find(kind.category, kind.kind);
     const differences = differencesOf(descriptor, kind, workers);
@@ -77,7 +83,9 @@ export async function experimentBoxes(
       source && workers && differences.length === 0 && onlyAverages(source, catalog)
         ? averagingOf(workers, compresses(source), catalog)
         : undefined;
-    const ofWorkers = workers ? omittedSettings(workers, averaging, catalog) : [];
+    const ahead =
+      workers && source && showsAsynchrony(source.declaration, source.file, catalog) ? gradients.ahead : undefined;
+    const ofWorkers = workers ? omittedSettings(workers, { averaging, ahead }, catalog) : [];
     const unprinted =
       !source && kind.category === 'optimizer'
         ? [`the optimizer ${kindText(kind)}, which has no text`, ...ofWorkers]
@@ -90,13 +98,25 @@ export async function experimentBoxes(
     if (source) {
       const textOf = (param: string): string | undefined => kind.args.get(kind.body ? param : argumentFor(param))?.text;
       const omitted = [...(around ?? []), ...uncovered(kind, source.declaration), ...ofWorkers, ...differences];
-      print(source, { label: kind.kind, textOf, averaging, hasOneWorker, omitted, isCalled: around !== undefined });
+      const { isDeterministic } = gradients;
+      const title = titleOf(descriptor, kind, gradients);
+      print(source, {
+        label: kind.kind,
+        title,
+        isDeterministic,
+        ahead,
+        textOf,
+        averaging,
+        hasOneWorker,
+        omitted,
+        isCalled: around !== undefined,
+      });
     }
     for (const inner of [...kind.args.values(), ...(workers?.args.values() ?? [])])
-      if (inner.kind) await add(inner.kind, undefined, unprinted);
+      if (inner.kind) await add(inner.kind, gradients, undefined, unprinted);
   }
 
-  for (const { optimizer, workers } of methods) await add(optimizer, workers);
+  for (const { optimizer, gradients, workers } of methods) await add(optimizer, gradients, workers);
   // Collective algorithms, and kinds that only a body names.
   const printed = [...boxes.values()];
   const used = [...bodiesIn(experiment).values()].filter((name) => !printed.some((box) => box.name === name));
@@ -105,6 +125,19 @@ export async function experimentBoxes(
     boxes: [...printed.map(({ latex }) => latex), ...others.map((one) => algorithmBox(one, file, catalog))],
     notes: [...notes],
   };
+}
+
+function titleOf(
+  descriptor: AnyDescriptor | undefined,
+  { args }: UsedKind,
+  gradients: GradientSource,
+): string | undefined {
+  if (descriptor?.category !== 'optimizer') return undefined;
+  const found = descriptor.boxTitles?.find(
+    ({ isDeterministic, without = [] }) =>
+      (!isDeterministic || gradients.isDeterministic) && without.every((name) => args.get(name)?.isDefault !== false),
+  );
+  return found && `${found.title}${gradients.ahead ? ' (asynchronous)' : ''}`;
 }
 
 /** The arguments of a built-in kind for which its text has no parameter. */
@@ -168,10 +201,15 @@ function jointCompressor(compressor: UsedArgument | undefined, catalog: Catalog)
     ?.kind;
 }
 
-function omittedSettings(workers: UsedKind, averaging: Averaging | undefined, catalog: Catalog): readonly string[] {
+function omittedSettings(
+  workers: UsedKind,
+  { averaging, ahead }: Pick<BodyUse, 'averaging' | 'ahead'>,
+  catalog: Catalog,
+): readonly string[] {
   if (catalog.isBuiltIn?.(workers.category, workers.kind) === false)
     return [`what the workers ${workers.kind} do to messages`];
   const shown = averaging ? ['aggregator', ...(averaging.compressor ? COMPRESSION_SETTINGS : [])] : [];
+  if (ahead) shown.push('barrier');
   const settings = givenArguments(workers, (name) => !shown.includes(name));
   return settings.length > 0 ? [`the workers' ${settings.join(', ')}`] : [];
 }

@@ -20,9 +20,21 @@ export interface Notation {
   argumentsOf(call: ast.Call): Readonly<Record<string, ast.Expression | undefined>>;
   /** What the workers of an experiment do to the vectors that they average. */
   readonly averaging?: { readonly isCompressed: boolean; readonly aggregator?: string };
+  /** Whether the problem has no random batch and no noise. */
+  readonly isDeterministic?: boolean;
   /** Receives the explanations of symbols that readers may not know. */
   readonly legend: Set<string>;
 }
+
+/** Built-in names that a box defines for its readers. */
+export const MEANINGS: ReadonlyMap<string, string> = new Map([
+  ['workers', 'the number of workers'],
+  ['sender', 'the worker whose message starts the iteration'],
+  ['staleness', 'the number of iterations since the weights at which the gradient was computed'],
+  ['computedAt', 'the point at which the gradient was computed'],
+  ['meetingTime', 'the time at which the pair meets'],
+  ['senderStep', 'the number of earlier iterations with the same sender'],
+]);
 
 const OPERATORS: Readonly<Record<string, string>> = {
   '==': '=',
@@ -49,6 +61,8 @@ export function formula(node: ast.Expression, notation: Notation): string {
     const name = referredName(node);
     if (ast.isArgument(node.$container) && node.$container.name === 'over') return `\\mathrm{${escapeName(name)}}`;
     if (name === 'worker' && notation.isBuiltIn(node)) return notation.worker;
+    const meaning = notation.isBuiltIn(node) && MEANINGS.get(name);
+    if (meaning) notation.legend.add(`$${notation.symbol(name)}$ is ${meaning}`);
     if (name === 'localSamples' && notation.isBuiltIn(node))
       notation.legend.add(`$${notation.symbol(name, notation.symbol('worker'))}$ is the number of samples of a worker`);
     return notation.symbol(name, notation.isLocal(node) ? notation.worker : undefined);

@@ -11,6 +11,7 @@ import { beforeRun, spreadPoints } from '../../runtime/base/expr/before-run.ts';
 import { EvaluationError, evaluate, isKindValue } from '../../runtime/base/expr/evaluate.ts';
 import { NOT_GIVEN } from '../../runtime/base/expr/not-given.ts';
 import { validKindAt } from '../semantics/values/valid-kind.ts';
+import { type GradientSource, gradientSourceAt, joinSources } from './gradient-source.ts';
 
 /** A kind over the points of one method. */
 export interface UsedKind extends Pick<KindValue, 'category' | 'kind' | 'body'> {
@@ -34,6 +35,7 @@ export interface Method {
   readonly workers?: UsedKind;
   /** Whether all points of the experiment have a single worker. */
   readonly hasOneWorker: boolean;
+  readonly gradients: GradientSource;
 }
 
 const MAX_POINTS = 20_000;
@@ -53,7 +55,7 @@ export function methodsOf(experiment: Experiment, catalog: Catalog): readonly Me
   const { run, axes } = experiment;
   if (!isOperation('train', run)) return [];
   const { grid, scopeAt } = beforeRun(experiment);
-  const byShape = new Map<string, KindValue[][]>();
+  const byShape = new Map<string, { readonly kinds: KindValue[]; readonly gradients: GradientSource }[]>();
   let hasOneWorker = !run.topology;
   for (const point of spreadPoints(grid.nPoints, MAX_POINTS)) {
     try {
@@ -62,13 +64,15 @@ export function methodsOf(experiment: Experiment, catalog: Catalog): readonly Me
       const kinds = [run.optimizer, run.workers].flatMap((expr) =>
         expr ? [withMethodSettings(evaluate(expr, scopeAt(point)) as KindValue)] : [],
       );
-      const shape = JSON.stringify(
+      const gradients = gradientSourceAt(run, scopeAt(point), catalog);
+      const shape = JSON.stringify([
+        gradients.isDeterministic,
         kinds.map((kind) =>
           shapeOf(kind, kind.category === 'workers' ? ['aggregator', 'attack'] : ['aggregator', 'compressor']),
         ),
-      );
+      ]);
       if (!byShape.has(shape)) byShape.set(shape, []);
-      byShape.get(shape)?.push(kinds);
+      byShape.get(shape)?.push({ kinds, gradients });
     } catch (error) {
       // Such a point does not run.
       if (!(error instanceof EvaluationError)) throw error;
@@ -102,8 +106,8 @@ export function methodsOf(experiment: Experiment, catalog: Catalog): readonly Me
     return { category, kind, body, args: new Map(entries) };
   }
   return [...byShape.values()].map((points) => {
-    const [optimizer, workers] = points[0].map((_, i) => joined(points.map((kinds) => kinds[i])));
-    return { optimizer, workers, hasOneWorker };
+    const [optimizer, workers] = points[0].kinds.map((_, i) => joined(points.map(({ kinds }) => kinds[i])));
+    return { optimizer, workers, hasOneWorker, gradients: joinSources(points.map(({ gradients }) => gradients)) };
   });
 }
 

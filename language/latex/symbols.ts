@@ -12,6 +12,7 @@ const CONVENTIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ['smoothness', ['L']],
   ['rmsSmoothness', ['Lrms']],
   ['gradient', ['g', 'G']],
+  ['computedAt', ['xOld', 'xStale']],
   ['other worker', ['j', 'l', 'r']],
   ['objective function', ['f', 'F']],
   ['random batch', ['xi', 'zeta']],

@@ -23,7 +23,7 @@ optimizer feedback(lr: positive, compress: compressor) {
   x = x - lr * h
   measure gap = norm(h)
 }
-experiment e { train quadratic([1, 2]) with feedback(0.1, topK(50%)) across workers(2) for 2 steps }`;
+experiment e { train quadratic([1, 2], noise: 1) with feedback(0.1, topK(50%)) across workers(2) for 2 steps }`;
 
 describe('syncline export --format latex', () => {
   it('prints a method with the index of the worker on local values, and keeps text as text', async () => {
@@ -45,7 +45,7 @@ describe('syncline export --format latex', () => {
   });
 
   async function assertBoxHas(body: string, line: string, ...parts: string[]): Promise<void> {
-    const text = `fn cut(v: vector, c: real = 0.5) = min(v, c)\noptimizer o(lr: real) { ${body} }\nexperiment e { train quadratic([1, 2]) with ${line} for 2 steps }`;
+    const text = `fn cut(v: vector, c: real = 0.5) = min(v, c)\noptimizer o(lr: real) { ${body} }\nexperiment e { train quadratic([1, 2], noise: 1) with ${line} for 2 steps }`;
     const box = (await boxOf(text, 'e')).join('\n');
     for (const part of parts) assert.ok(box.includes(part), `${part} is not in\n${box}`);
     assert.doesNotMatch(box, /gradientAt|operatorname\{average/);
@@ -76,6 +76,31 @@ describe('syncline export --format latex', () => {
       const text = `experiment e { train quadratic([1, 2]) with sgd(0.1) across workers(4, compressor: ${settings}) for 2 steps }`;
       const box = (await boxOf(text, 'e')).join('\n');
       assert.equal(box.includes(tex`$\operatorname{powerSgd}$ jointly`), isJoint, box);
+    }
+  });
+
+  it('prints the server of asynchronous workers, and defines its names', async () => {
+    const lines = await boxOf(
+      `optimizer o() { x = x - gradient / (2 + staleness + sender) }
+      experiment e { train quadratic([1]) with o across workers(2, computeTime: 1 s, barrier: asynchronous) for 2 steps }`,
+      'e',
+    );
+    assert.match(lines.join(' '), /on the server.*receive .*gets.*send \$x\$.*staleness\}\$ is .*sender\}\$ is /);
+    assert.doesNotMatch(lines.join(' '), /not shown|\\xi/);
+  });
+
+  itLong('distinguishes full gradients from stochastic ones', async () => {
+    const titles = {
+      'quadratic([1]) with sgd(0.1)': 'Gradient descent',
+      'quadratic([1], noise: 1) with sgd(0.1)': 'SGD',
+      'quadratic([1], noise: 1) with sgd(0.1, weightDecay: 0.1)': 'SGD with coupled weight decay',
+      'softmaxRegression(iris) with sgd(0.1) across workers(3, aggregator: median)': 'Gradient descent',
+      'softmaxRegression(iris, batch: 2) with sgd(0.1) across workers(3, aggregator: median)': 'SGD',
+    };
+    for (const [line, title] of Object.entries(titles)) {
+      const lines = await boxOf(`experiment e { train ${line} for 2 steps }`, 'e');
+      assert.equal(lines[2], `\\caption{${title}}`, lines[0]);
+      assert.equal(/stochastic|\\xi/.test(lines.join()), title.startsWith('SGD'), line);
     }
   });
 

@@ -48,4 +48,4 @@ function escapeLetters(text: string): string {
 
 /** The result is one line. A character that pdfLaTeX would reject is printed as its code point. */
 export const latexText = (text: string): string =>
-  escapeLetters(text.normalize('NFC').replace(/\s+/g, ' ')).replace(/-(?=-)/g, '-{}');
+  escapeLetters(text.normalize('NFC').replace(/[\s\p{Cc}]+/gu, ' ')).replace(/-(?=-)/g, '-{}');

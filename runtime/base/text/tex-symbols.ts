@@ -1,4 +1,4 @@
-/** The commands of TeX that labels can use, with their characters. */
+/** The characters that exported text writes as commands of TeX. `tex-commands.ts` has all commands of formulas. */
 
 /** Of several commands for a character, exported LaTeX has the last. */
 export const TEX_SYMBOLS: ReadonlyMap<string, string> = new Map(

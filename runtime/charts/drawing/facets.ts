@@ -1,6 +1,7 @@
 /** Joins the plots of a grid into one chart, and splits it again for drawing. */
 
 import type { ChartSeries, Facet, HeatmapModel, SeriesChartModel } from '../../api/report.ts';
+import { andList } from '../../base/text/and-list.ts';
 import { colourScale } from './colour-scale.ts';
 
 /** `plots` have the same form and axes. */
@@ -66,7 +67,7 @@ export function legendPlot(model: SeriesChartModel): SeriesChartModel {
     const names = new Set(group.flatMap(({ chosen = {} }) => Object.keys(chosen)));
     const chosen = [...names].map((name) => {
       const values = plots.map((plot) => plot.series[index].chosen?.[name] ?? '–');
-      return [name, new Set(values).size === 1 ? values[0] : values.join(' / ')];
+      return [name, new Set(values).size === 1 ? values[0] : `${andList(values)} by plot`];
     });
     return { ...(group.find(({ points }) => points.length > 0) ?? group[0]), chosen: Object.fromEntries(chosen) };
   });

@@ -2,7 +2,8 @@
  * Splits a label into spans on the base line, subscripts and superscripts. They are written as Unicode characters, or
  * as TeX between dollar signs: `$\|\nabla f(x^t)\|^2$`. Anything else stays text, including unknown commands.
  */
-import { BLACKBOARD, TEX_ACCENTS, TEX_SYMBOLS } from '../../base/text/tex-symbols.ts';
+import { TEX_COMMANDS } from '../../base/text/tex-commands.ts';
+import { BLACKBOARD } from '../../base/text/tex-symbols.ts';
 
 export interface TextSpan {
   readonly text: string;
@@ -10,8 +11,8 @@ export interface TextSpan {
   readonly scripts: string;
 }
 
-/** As in Pandoc, `$5 or $10` is no formula. */
-export const FORMULA = /\$(?!\s)[^$]{1,300}(?<!\s)\$(?!\d)/;
+/** As in Pandoc, `$5 or $10` is no formula. Nor are `5$/h or 6$/h` and `cost [$] or price [$]`. */
+export const FORMULA = /(?!(?<=\d)\$[^$\\^_]*\d\$|(?<=[[(])\$[\])])\$(?!\s)[^$]{1,300}(?<!\s)\$(?!\d)/;
 const SUPERSCRIPTS = /[²³¹ʰ-ʸˡ-ˣᴬ-ᵡᶜᶠᶻ⁰ⁱ⁴-ⁿ]+/;
 const SUBSCRIPTS = /[ᵢ-ᵪ₀-ₜⱼ]+/;
 const SPECIAL = new RegExp(`(${FORMULA.source}|${SUPERSCRIPTS.source}|${SUBSCRIPTS.source})`);
@@ -60,14 +61,12 @@ export function unicodeText(label: string): string {
 /** `10⁻⁵`. */
 export const powerOfTen = (exponent: number): string => unicodeText(`$10^{${exponent}}$`);
 
-const OPERATORS = /^(min|max|log|ln|exp|inf|sup|arg)$/;
-/** Labels have one font and one size of brackets. */
-const STYLES = /^(text|operatorname|math(rm|it|bf|sf|cal)|left|right)$/;
 const SIGNS: ReadonlyMap<string, string> = new Map([
   ['-', '−'],
   ['\\|', '‖'],
   ['\\,', ' '],
   ['\\;', ' '],
+  ['\\:', ' '],
   ['\\!', ''],
 ]);
 
@@ -101,16 +100,36 @@ function formulaSpans(formula: string): readonly TextSpan[] | undefined {
   };
   const command = (written: string, scripts: string): TextSpan[] => {
     const name = written.trimEnd();
-    const accent = TEX_ACCENTS.get(name);
-    if (accent) return item(scripts).map((span, i) => (i === 0 ? { ...span, text: span.text + accent } : span));
+    const found = TEX_COMMANDS.get(name);
     if (name === 'mathbb')
       return item(scripts).map((span) => ({ ...span, text: BLACKBOARD.get(span.text) ?? span.text }));
-    if (name === 'sqrt') return [{ text: '√', scripts }, ...operand(scripts)];
-    if (name === 'frac') return [...operand(scripts), { text: '/', scripts }, ...operand(scripts)];
-    if (STYLES.test(name)) return item(scripts);
-    const text = OPERATORS.test(name) ? written : TEX_SYMBOLS.get(name);
-    if (text === undefined) isValid = false;
-    return [{ text: text ?? '', scripts }];
+    if (name === 'sqrt') return [...degree(scripts), { text: '√', scripts }, ...operand(scripts)];
+    if (name === 'pmod') return [{ text: '(mod ', scripts }, ...item(scripts), { text: ')', scripts }];
+    if (name === 'operatorname' && tokens[0] === '*') tokens.shift();
+    switch (found?.form) {
+      case undefined:
+        isValid = false;
+        return [];
+      case 'accent':
+        return item(scripts).map((span, i) => (i === 0 ? { ...span, text: span.text + found.text } : span));
+      case 'pair':
+        return [...operand(scripts), { text: found.text, scripts }, ...operand(scripts)];
+      case 'symbol':
+      case 'operator':
+        return [{ text: found.text === name ? written : found.text, scripts }];
+      // Labels have one font and one size of brackets.
+      case 'size':
+        return item(scripts).filter(({ text }) => text !== '.');
+      default:
+        return item(scripts);
+    }
+  };
+  const degree = (scripts: string): TextSpan[] => {
+    const end = tokens[0] === '[' ? tokens.indexOf(']') : -1;
+    if (end < 0) return [];
+    tokens[0] = '{';
+    tokens[end] = '}';
+    return item(`${scripts}^`);
   };
 
   const spans = sequence('');

@@ -73,6 +73,7 @@ peers; workers only wait for the workers that they receive from. With mixFirst, 
 SGD with the mean gradient. The one-peer exponential graph averages exactly for powers of two, and at the mixingRate for other
 numbers; random matchings contract as the formula says. With momentum, with compression and
 with medians, the iterates match independent implementations within 1e-13.`,
+  boxTitles: [{ title: 'Decentralized gradient descent', isDeterministic: true }],
   written: `/** Decentralized SGD (Lian and others, 2017), with the step before the average. */
 optimizer neighbourSteps(lr: positive) {
   x = mix(x - lr * gradientAt(x))

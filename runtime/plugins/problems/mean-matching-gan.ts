@@ -107,6 +107,7 @@ sqrt(batch)\`.
   facts: ({ dimension, deviation, batch, penalty }) => ({
     dimension: 2 * dimension,
     role: 'saddle',
+    isDeterministic: deviation === 0,
     modes: modesOfPair(1, 0, penalty),
     ...(deviation > 0 && { residualNoise: (2 * dimension * deviation ** 2) / batch }),
   }),

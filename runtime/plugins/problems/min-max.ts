@@ -151,6 +151,7 @@ of the mean game vanishes at the equilibrium.`,
   facts: ({ couplings, convexity, concavity, noise }) => ({
     dimension: 2 * couplings.length,
     role: 'saddle',
+    isDeterministic: noise === 0,
     modes: couplings.flatMap((coupling) => modesOfPair(coupling, convexity, concavity)),
     ...(noise > 0 && { residualNoise: 2 * couplings.length * noise ** 2 }),
   }),

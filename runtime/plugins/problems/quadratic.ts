@@ -138,6 +138,7 @@ constant, so the metrics stay those of f. Use them to test a method: equal worke
       // A product per component in one plain loop; normal numbers take longer.
       gradientWork: h.length / (noise > 0 ? 2 : 5),
       role: 'minimum',
+      isDeterministic: noise === 0,
       smoothness,
       strongConvexity,
       stiffness: smoothness,

@@ -156,6 +156,7 @@ samples still have the density q.
     return {
       dimension: nPointsOf(values),
       role: 'minimum',
+      isDeterministic: values.batch === 0,
       smoothness: largest * grid.curvature,
       offers: ['labels', 'grid'],
       grid: { ...grid, density: values.unlabelled === 0 ? grid.density : null },

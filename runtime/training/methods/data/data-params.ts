@@ -122,6 +122,7 @@ export const workOnSamples = (sampling: Sampling, nSamples: number, perSample: n
   gradientWork: (sampling.batch || nSamples) * perSample,
   measureWork: nSamples * perSample,
   sharedGradient: isFullBatch(sampling),
+  isDeterministic: sampling.batch === 0,
   batchesPerEpoch: batchesPerEpoch(sampling, nSamples),
   ...(sampling.split !== 'shared' && { mostWorkers: nSamples }),
 });
