@@ -43,11 +43,11 @@ export async function experimentBoxes(
   const methods = methodsOf(experiment, catalog);
   const hasOneWorker = methods.every((method) => method.hasOneWorker);
 
-  async function sourceOf(used: UsedKind): Promise<Source | undefined> {
+  async function sourceOf(used: UsedKind, ofServer: string | undefined): Promise<Source | undefined> {
     const { kind, category, body } = used;
     const own = body && declared.find((one) => one.name === kind && one.category === category);
     if (own) return { declaration: own, file };
-    const written = category === 'optimizer' && catalog.find(category, kind)?.written;
+    const written = category === 'optimizer' && (ofServer ?? catalog.find(category, kind)?.written);
     let source: Source | undefined;
     if (!written) return undefined;
     await analyze(written, `memory:/${kind}.syncline`, (document) => {
@@ -76,8 +76,9 @@ export async function experimentBoxes(
     workers?: UsedKind,
     around?: readonly string[],
   ): Promise<void> {
-    const source = await sourceOf(kind);
     const descriptor = kind.body ? undefined : catalog.find(kind.category, kind.kind);
+    const server = gradients.ahead && descriptor?.category === 'optimizer' ? descriptor.serverBox : undefined;
+    const source = await sourceOf(kind, server?.written);
     const differences = differencesOf(descriptor, kind, workers);
     const averaging =
       source && workers && differences.length === 0 && onlyAverages(source, catalog)
@@ -102,6 +103,7 @@ export async function experimentBoxes(
       const title = titleOf(descriptor, kind, gradients);
       print(source, {
         label: kind.kind,
+        message: server?.message,
         title,
         isDeterministic,
         ahead,
@@ -113,7 +115,7 @@ export async function experimentBoxes(
       });
     }
     for (const inner of [...kind.args.values(), ...(workers?.args.values() ?? [])])
-      if (inner.kind) await add(inner.kind, gradients, undefined, unprinted);
+      if (inner.kind) await add(inner.kind, { isDeterministic: gradients.isDeterministic }, undefined, unprinted);
   }
 
   for (const { optimizer, gradients, workers } of methods) await add(optimizer, gradients, workers);

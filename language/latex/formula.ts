@@ -29,7 +29,7 @@ export interface Notation {
 /** Built-in names that a box defines for its readers. */
 export const MEANINGS: ReadonlyMap<string, string> = new Map([
   ['workers', 'the number of workers'],
-  ['sender', 'the worker whose message starts the iteration'],
+  ['sender', 'the worker whose message arrives next'],
   ['staleness', 'the number of iterations since the weights at which the gradient was computed'],
   ['computedAt', 'the point at which the gradient was computed'],
   ['meetingTime', 'the time at which the pair meets'],

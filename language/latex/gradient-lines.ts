@@ -1,4 +1,5 @@
 /** The lines of an algorithm box that say where `gradient` comes from, and what an asynchronous server replies. */
+import { latexLabel } from '../../runtime/charts/files/latex-label.ts';
 import { meanFormula, ofOtherWorker } from './call-formula.ts';
 import { MEANINGS } from './formula.ts';
 import type { BodyNotation } from './notation.ts';
@@ -20,19 +21,29 @@ export function gradientFormula(notation: BodyNotation, isCalled: boolean): stri
   return isDeterministic ? localGradient('', 'x', notation) : '\\text{the next stochastic gradient}';
 }
 
-/** Surrounds the `update` of an asynchronous server with its messages. `ahead`: see `GradientSource`. */
-export function serverStep(update: readonly string[], ahead: readonly number[], notation: BodyNotation): string[] {
+/** Surrounds the `update` of an asynchronous server with its messages. `ahead` and `message`: see `BodyUse`. */
+export function serverStep(
+  update: readonly string[],
+  ahead: readonly number[],
+  message: string | undefined,
+  notation: BodyNotation,
+): string[] {
   const { symbol, variable, legend } = notation;
-  const sender = symbol('sender');
-  const point = symbol('computedAt');
-  legend.add(`$${point}$ is ${MEANINGS.get('computedAt')}`);
+  const defined = (name: string): string => {
+    legend.add(`$${symbol(name)}$ is ${MEANINGS.get(name)}`);
+    return symbol(name);
+  };
+  const sender = defined('sender');
+  const gradient = variable('gradient');
+  if (message) legend.add(`$${gradient}$ is ${latexLabel(message)}`);
+  const received = message ? gradient : `${gradient} = ${localGradient(sender, defined('computedAt'), notation)}`;
   const limits = ahead.map((limit) => (Number.isFinite(limit) ? limit : '$\\infty$')).join(' or ');
-  const wait = ahead.some(Number.isFinite)
-    ? `, once its lead over the slowest worker, in gradients, is at most ${limits}`
-    : '';
+  const isBounded = ahead.some(Number.isFinite);
+  if (isBounded)
+    legend.add(`a worker waits while its count of messages exceeds the slowest worker's by more than ${limits}`);
   return [
-    `\\State receive $${variable('gradient')} = ${localGradient(sender, point, notation)}$ from the next worker that finishes, $${sender}$`,
+    `\\State receive $${received}$ from $${sender}$`,
     ...update,
-    `\\State send $x$ to $${sender}$ for its next gradient${wait}`,
+    `\\State send $x$ to $${sender}$${isBounded ? ' once it may continue' : ', which continues from there'}`,
   ];
 }

@@ -28,7 +28,7 @@ export function createRecentResults<T>(): RecentResults<T> {
   };
 }
 
-function sameArguments(a: Values, b: Values): boolean {
+export function sameArguments(a: Values, b: Values): boolean {
   const names = Object.keys(a);
   return names.length === Object.keys(b).length && names.every((name) => name in b && sameArgument(a[name], b[name]));
 }

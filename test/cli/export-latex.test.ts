@@ -89,6 +89,13 @@ describe('syncline export --format latex', () => {
     assert.doesNotMatch(lines.join(' '), /not shown|\\xi/);
   });
 
+  itLong('prints the server of asynchronous local steps', async () => {
+    for (const method of ['localSgd(0.1)', 'diloco(sgd(0.1), sgd(1))']) {
+      const line = `${method} across workers(2, computeTime: 1 s, barrier: boundedStaleness(3))`;
+      await assertBoxHas('x = x - lr * gradient', line, 'on the server', 'local steps', 'by more than 3');
+    }
+  });
+
   itLong('distinguishes full gradients from stochastic ones', async () => {
     const titles = {
       'quadratic([1]) with sgd(0.1)': 'Gradient descent',

@@ -5,6 +5,8 @@ import { TEX_COMMANDS } from './tex-commands.ts';
 const TOKEN = /\\[a-zA-Z]+|\\.|.\p{M}*/gsu;
 const PLAIN = /^(?:[a-zA-Z\d +\-*/=<>()[\]|.,:;!?@~']|\\[,:;! |{}%#&_])$/;
 const DELIMITER = /^(?:[()[\]|./<>]|\\(?:[{}|]|[lr](?:angle|ceil|floor|brace|brack)|[lr]?[vV]ert|backslash))$/;
+/** With `mathtools`, these commands fail in a caption unless they are protected. */
+const FRAGILE = /^\\(?:over|under)brace$/;
 /** TeX sets some arguments four times, so its time grows exponentially with their depth. */
 const MAX_DEPTH = 8;
 
@@ -62,7 +64,8 @@ function readItem(tokens: Tokens, depth: number): string {
   check(token !== undefined && !/^[}^_]/.test(token) && depth <= MAX_DEPTH);
   if (token === '{') return `{${readList(tokens, '}', depth + 1)}`;
   if (PLAIN.test(token)) return token;
-  if (token.startsWith('\\')) return token + readArgumentsOf(token.slice(1), tokens, depth);
+  if (token.startsWith('\\'))
+    return token.replace(FRAGILE, '\\protect$&') + readArgumentsOf(token.slice(1), tokens, depth);
   const escaped = latexText(token);
   return /^\\(?:[%#&]|ensuremath\{[^{}]*\})$/.test(escaped) ? escaped : `\\text{${escaped}}`;
 }
