@@ -62,7 +62,7 @@ function linesOf(chart: ChartModel, width: number, paint: Paint): readonly strin
   const isBars = chart.kind !== 'heatmap' && FORMS[chart.kind].isGrouped;
   const note = unicodeText(chartNote(isBars ? { ...chart, unreached: undefined } : chart)).replace(NOT_DRAWN, '');
   return [
-    ...plotLines(chart, width, paint),
+    ...plotLines(withPlainTexts(chart), width, paint),
     ...wrappedText(plainText(note), width - 2, stringWidth).map((line) => `  ${line}`),
   ];
 }
@@ -73,14 +73,14 @@ function plotLines(chart: ChartModel, width: number, paint: Paint): readonly str
     return plots.flatMap((plot) => ['', `  ${plainText(unicodeText(plot.title))}`, ...linesOf(plot, width, paint)]);
   }
   if (chart.kind === 'heatmap')
-    return chart.summary ? drawSummary(summaryTable(chart, chart.summary)) : drawField(named(chart), width);
+    return chart.summary ? drawSummary(summaryTable(chart, chart.summary)) : drawField(chart, width);
   if (chart.note !== undefined) return [];
   if (chart.networks) {
     const lines = [...networksInWords(chart.networks), '--format pdf or --format svg draws it'];
     return lines.flatMap((line) => wrappedText(plainText(line), width - 2, stringWidth)).map((line) => `  ${line}`);
   }
   const field = fieldOf(chart);
-  if (field && chart.series.length === 0) return drawField(named(field), width);
+  if (field && chart.series.length === 0) return drawField(field, width);
   if (chart.series.every(({ points }) => points.length === 0)) return ['  no point has a value'];
   if (chart.timeline) return drawTimeline(chart, width, paint);
   if (chart.isStacked) return drawStacks(chart, width, paint);
@@ -94,8 +94,10 @@ function plotLines(chart: ChartModel, width: number, paint: Paint): readonly str
   return drawSeries(withinLimits({ ...chart, series }), width, paint);
 }
 
-const named = <F extends Parameters<typeof drawField>[0]>(field: F): F => ({
-  ...field,
-  x: { ...field.x, values: field.x.values.map((at) => (typeof at === 'string' ? plainText(at) : at)) },
-  y: { ...field.y, values: field.y.values.map((at) => (typeof at === 'string' ? plainText(at) : at)) },
-});
+/** Applies `plainText` to every title, label and name of a chart. */
+function withPlainTexts<T>(value: T): T {
+  if (typeof value === 'string') return plainText(value) as T;
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(withPlainTexts) as T;
+  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, withPlainTexts(part)])) as T;
+}

@@ -18,11 +18,14 @@ const SUBSCRIPTS = /[ᵢ-ᵪ₀-ₜⱼ]+/;
 const SPECIAL = new RegExp(`(${FORMULA.source}|${SUPERSCRIPTS.source}|${SUBSCRIPTS.source})`);
 
 export function spansOf(label: string): readonly TextSpan[] {
-  const parts = label.split(SPECIAL).flatMap((text, i): readonly TextSpan[] => {
-    if (i % 2 === 0) return [{ text, scripts: '' }];
-    if (text.startsWith('$')) return formulaSpans(text.slice(1, -1)) ?? [{ text, scripts: '' }];
-    return [{ text: text.normalize('NFKC'), scripts: SUPERSCRIPTS.test(text) ? '^' : '_' }];
-  });
+  const parts = label
+    .replace(/\p{Cc}/gu, ' ')
+    .split(SPECIAL)
+    .flatMap((text, i): readonly TextSpan[] => {
+      if (i % 2 === 0) return [{ text, scripts: '' }];
+      if (text.startsWith('$')) return formulaSpans(text.slice(1, -1)) ?? [{ text, scripts: '' }];
+      return [{ text: text.normalize('NFKC'), scripts: SUPERSCRIPTS.test(text) ? '^' : '_' }];
+    });
   const spans: TextSpan[] = [];
   for (const { text, scripts } of parts.filter((part) => part.text !== '')) {
     const before = spans.at(-1)?.scripts === scripts ? spans.pop()?.text : '';

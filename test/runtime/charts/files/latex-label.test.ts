@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { drawCharts } from '../../../../cli/text-charts/draw-charts.ts';
 import { lostTexCommands, withRawFormulas } from '../../../../language/syntax/tex-in-texts.ts';
 import { TEX_COMMANDS } from '../../../../runtime/base/text/tex-commands.ts';
 import { unicodeText } from '../../../../runtime/charts/drawing/text-spans.ts';
@@ -56,6 +57,16 @@ describe('formulas in LaTeX output', () => {
     const file = tex`"\ref{a} \cite{b} \tau $\tau$ $\beta \input{c}$" // "\ref"`;
     const marked = lostTexCommands(file).map(({ start, end }) => file.slice(start, end));
     assert.deepEqual(marked.sort(), [tex`$\beta \input{c}$`, '\\cite', '\\ref', '\\tau']);
+  });
+
+  it('leave no control character of an escape in other outputs', async () => {
+    const { charts } = await reportOf(
+      'train quadratic([1]) with sgd(0.1) for 2 steps',
+      'measure trace(every: 1)',
+      tex`chart line(x: step, y: loss, xTitle: "a\b", yTitle: "b\r")`,
+    );
+    assert.doesNotMatch(drawCharts(charts, { colors: false, width: 80 }), /[^\P{Cc}\n]/u);
+    assert.deepEqual(pdfText('a\b'), pdfText('a '));
   });
 
   it('can also be drawn in a PDF', () => {
