@@ -14,10 +14,13 @@ export interface GroupNetwork {
 
 /** With `keepsOrder`, a grid or nodes are only recognized in the order of `ranks`, so that the first stays the root. */
 export function groupNetwork(whole: Network, ranks: readonly number[], keepsOrder: boolean): GroupNetwork {
-  const { shape, from, to, bandwidth, latency, linkClass, rated, reducers } = whole;
+  const { shape, from, to, outStart, outLinks, bandwidth, latency, linkClass, rated, reducers } = whole;
   const switches = relayVertices(whole, ranks);
   const numberOf = new Map([...ranks, ...switches].map((vertex, number) => [vertex, number]));
-  const links = [...from.keys()].filter((link) => numberOf.has(from[link]) && numberOf.has(to[link]));
+  const links = [...numberOf.keys()]
+    .flatMap((vertex) => [...outLinks.subarray(outStart[vertex], outStart[vertex + 1])])
+    .filter((link) => numberOf.has(to[link]))
+    .sort((a, b) => a - b);
   if (ranks.length === shape.nRanks && ranks.every((rank, i) => rank === i)) return { network: whole, switches, links };
   const partShape = { ...shapeOfAnyRanks(shape, ranks.length), nSwitches: switches.length, nLinks: links.length };
   const built = buildNetwork(partShape, whole.interfaces, (add) => {
