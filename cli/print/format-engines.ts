@@ -7,7 +7,7 @@ import type { ExperimentReport } from '../../runtime/api/report.ts';
  * `engine: flow`, or `engines: flow (12 runs), analytic (3 runs)`; empty if nothing ran on a network. Adds a warning if
  * one engine used several modes, such as `packet(sharing: flit)` and `packet(sharing: packet)`.
  */
-export function formatEngines({ engines, charts }: ExperimentReport): string {
+export function formatEngines({ engines, charts = [] }: ExperimentReport): string {
   if (engines.length === 0) return '';
   if (engines.length === 1) return `engine: ${engines[0].name}\n`;
   const line = `engines: ${engines.map(({ name, nRuns }) => `${name} (${count(nRuns, 'run')})`).join(', ')}\n`;
