@@ -65,7 +65,11 @@ describe('a sweep over engines', () => {
 
   itLong('only compares the times of a single algorithm', async () => {
     const training = `train quadratic([1]) with sgd(0.5) across workers(8, gradient: 1 MB) on ${NETWORK} using chain`;
-    for (const line of [`allreduce 1 MB on ${NETWORK} using chain`, `${training} until loss < 0.01`])
+    for (const line of [
+      `allreduce 1 MB on ${NETWORK} using chain`,
+      `${training} until loss < 0.01`,
+      `${training} for 2 steps\nchart bar(x: how, y: wallClock)`,
+    ])
       assert.match(await answerTo(line), /^The engines' times differ/);
   });
 });
