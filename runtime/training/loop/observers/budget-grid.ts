@@ -6,7 +6,6 @@
 import { exceeds, type Progress } from '../../../api/progress.ts';
 import type { BudgetGrid } from '../../../api/training.ts';
 import { followAxis } from '../axis-position.ts';
-import { runLengthOf } from '../long-run.ts';
 import type { LastSteps } from '../progress-limit.ts';
 import type { Training } from '../start-training.ts';
 import type { ObservedRun, RunEnd } from './observer.ts';
@@ -34,6 +33,8 @@ const HALVINGS = 10;
 const MARGIN = 4;
 /** All of these first steps are kept, because little is known of their sizes. */
 const FIRST_STEPS = 1000;
+/** Multiplications of a gradient beside which keeping every step takes no noticeable time. */
+const COSTLY_GRADIENT = 20_000;
 /** Numbers that may be copied in a step, in addition to a multiple of the numbers that it changes. */
 const FREE_COPY = 5000;
 const COPIES_PER_CHANGE = 20;
@@ -42,7 +43,7 @@ export function createGridSampler(run: ObservedRun, keep: StepKeeper, options: G
   const { budget, nIntervals, hasTarget, lastSteps } = options;
   const position = followAxis(run.training, budget.axis);
   const isCheap = isCheapToKeep(run.training);
-  const keepsAll = budget.axis === 'epochs' || (isCheap && runLengthOf(run.training).longFrom < 10 * FIRST_STEPS);
+  const keepsAll = budget.axis === 'epochs' || (isCheap && (run.training.facts.gradientWork ?? 0) > COSTLY_GRADIENT);
   const knownSteps = new Set(lastSteps.values());
   /** Steps that have the value at some position, each with the position of the following step. */
   const passed: { readonly until: number; readonly sample: Sample | undefined }[] = [];
