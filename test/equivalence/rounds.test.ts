@@ -17,6 +17,9 @@ optimizer periodic(lr: positive) {
 optimizer pairs(lr: positive) {
   x = average(x - lr * gradientAt(x), group: if step mod 2 == 0 then worker mod 2 else worker div 2)
 }
+optimizer alone(lr: positive) {
+  x = x - lr * gradientAt(x)
+}
 optimizer delayed(lr: positive) {
   x = x - lr * average(gradientAt(x), delay: 2)
 }`;
@@ -125,6 +128,11 @@ describe('a round', () => {
 });
 
 describe('a synchronous method', () => {
+  itLong('misses a target that only the mean of its models meets', async () => {
+    const { rows } = await trained('alone(0.05)', 'until loss < 1e-9 within 400 steps');
+    for (const { loss, outcome } of rows) assert.deepEqual([Number(loss) < 1e-9, outcome], [true, 'missed']);
+  });
+
   const methods = `${SAME_METHOD}, pairs(0.05), delayed(0.05), scaffold(0.05, period: 5), sgd(0.05),
     localSgd(0.05, period: piecewise(at: [4], values: [1, 7]), participation: 50%), diloco(sgd(0.05), sgd(1), period: 5, delay: 2)`;
   for (const limit of [200, 13]) {

@@ -130,7 +130,8 @@ function nearest({ points, target, results }: Training): string {
   const [best] = target.limit ? rankedBy(target.metric, target.best, { points, results }) : [];
   if (!best) return '';
   const value = rounded(best.value, target.unit);
-  const after = `after ${counted(Math.round(meanOf(best, 'steps') ?? 0), 'step')}`;
+  const ofMean = best.runs.some((run) => run.isMetOnlyByMean) ? ', for a mean that no worker has' : '';
+  const after = `after ${counted(Math.round(meanOf(best, 'steps') ?? 0), 'step')}${ofMean}`;
   if (results.grid.nPoints === 1) return `; it is ${value} ${after}`;
   return `; the nearest has ${value} ${after}, with ${quoted(labelsOf([best], results)[0])}`;
 }

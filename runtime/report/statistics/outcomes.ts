@@ -25,6 +25,7 @@ export function outcomeOfRun(
   if (record.isStopped) return 'stopped';
   if (diverged) return 'diverged';
   if (!until) return 'finished';
+  if (record.isMetOnlyByMean) return 'missed';
   // The clock also knows whether any worker had the model that meets the condition.
   const hasReached = typeof elapsedTime === 'number' ? wallClock !== null : holds(until);
   return hasReached ? 'reached' : 'missed';
