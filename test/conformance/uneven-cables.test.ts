@@ -21,6 +21,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     'hdrm',
     'bruck',
   ],
+  'the phases inside and between nodes meet on the same links': ['hierarchical'],
   'parts of the message take turns on the dimensions of a grid': ['bucket', 'swing', 'ring2d'],
   'trees take turns on the same links': ['multitree', 'synthesized', 'doubleBinaryTree', 'treePacking'],
 };
