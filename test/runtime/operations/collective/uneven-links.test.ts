@@ -93,6 +93,12 @@ describe('channels on planes', () => {
     assertClose(await timeOf(fabric(2), 'ring(channels: 2)\nroutes inOrder'), ringTime(16));
   });
 
+  itLong('leave `nccl` one ring under other routings', async () => {
+    const timeWith = (channels: number): Promise<number> =>
+      timeOf(fabric(4), `nccl(algorithm: Ring, channels: ${channels})\nroutes ecmp`);
+    assertClose(await timeWith(0), await timeWith(1));
+  });
+
   it('do so among some ranks', async () => {
     assertClose(await timeOf(`placed(${fabric(2)}, [0, 1, 4, 5, 9])`, 'ring(channels: 2)'), ringTime(5) / 2);
   });
