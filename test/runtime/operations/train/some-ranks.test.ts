@@ -34,6 +34,7 @@ const asGroup = (ranks: readonly number[]): string => `group: if ${isAmong(ranks
 describe('a mean among some workers', () => {
   const ring = (n: number): number => (2 * (n - 1)) / n;
   const broken = `linkFault(${CLOS}, from: 16, to: 23, speed: 0.1)`;
+  const unevenMesh = `weakLink(fullyConnected(16, ${SPEED}), from: 0, to: 2, speed: 0.9)`;
   const closedForms: readonly (readonly [line: string, options: string, seconds: number])[] = [
     [`${CLOS} using ring`, 'group: worker mod 4', ring(4)],
     [`leafSpine(4, 4, 2, ${SPEED}) using ring`, 'group: worker mod 4', 2 * ring(4)],
@@ -51,6 +52,15 @@ describe('a mean among some workers', () => {
     [`${RAILS} using hierarchical`, 'weight: worker != 5', ring(4) / 3 + 2 / 100],
     [`fullyConnected(16, ${SPEED}) using ring(channels: 14)`, 'weight: worker != 5', ring(15) / 14],
     [`linkFault(fullyConnected(16, ${SPEED}), from: 0, to: 1, speed: 0) using ring`, asGroup([0, 1]), ring(2)],
+    [`dgx(16, planes: 2, ${SPEED}) using ring(channels: 2)`, 'weight: worker != 5', ring(15) / 2],
+    [`dgx(16, planes: 2, ${SPEED}) using ring(channels: 2)`, 'among: 4', ring(4) / 2],
+    [`${unevenMesh} using ring(channels: 14)`, 'weight: worker != 5', ring(15) / 14 / 0.9],
+    [`${unevenMesh} using ring(channels: 7)`, 'group: worker mod 2', ring(8) / 7 / 0.9],
+    [
+      `weakLink(${RAILS}, from: 0, to: 20, speed: 0.9) using ring(channels: 3)`,
+      'weight: worker != 5',
+      ring(15) / 3 / 0.9,
+    ],
     [`ring(16, ${SPEED}) using ring(channels: 2)`, 'weight: worker != 5', ring(15) / 2],
   ];
   for (const [line, options, seconds] of sample(closedForms, 3)) {
