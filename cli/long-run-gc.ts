@@ -8,7 +8,10 @@ import { setFlagsFromString } from 'node:v8';
 export function tuneGcForLongRun(): () => void {
   setFlagsFromString('--semi-space-growth-factor=16');
   setFlagsFromString('--incremental-marking');
+  // V8 may otherwise decide to allocate all messages in the old generation.
+  setFlagsFromString('--no-allocation-site-pretenuring');
   return () => {
+    setFlagsFromString('--allocation-site-pretenuring');
     setFlagsFromString('--semi-space-growth-factor=1');
     setFlagsFromString('--no-incremental-marking');
   };

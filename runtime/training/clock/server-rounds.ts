@@ -70,7 +70,7 @@ export function createServerRounds(
   getsLateReply: (worker: number, at: number) => boolean = () => false,
 ): ServerRounds {
   let current: { readonly message: CollectiveMessage; readonly groups: readonly Group[] } | undefined;
-  const lateReplies = new Map<number, readonly Flight[]>();
+  let lateReplies = new Map<number, readonly Flight[]>();
 
   const uploadSize = ({ sending, gatheredAfter = 0 }: CollectiveMessage): number =>
     (sending.size + gatheredAfter / everyone.length) / traffic.ranks.length;
@@ -151,7 +151,8 @@ export function createServerRounds(
       ledger.send(-unsent);
       ledger.addPayload(0, -unsent);
     }
-    lateReplies.clear();
+    // V8 keeps the tables of a cleared map in the old generation, where they retain the messages of every round.
+    lateReplies = new Map();
     return { arrived, at };
   }
 
