@@ -21,6 +21,8 @@ import { createEstimator } from './statistics/estimates.ts';
 import { withoutRaw } from './statistics/quantities.ts';
 
 export interface CurveReader {
+  /** Whether x counts communication. */
+  readonly isOverRounds: boolean;
   /** `undefined` unless x has a value at each sample and never falls. */
   placed(run: SummaryRecord): PlacedCurve | undefined;
   /** `pick` selects from the samples of a metric, unless the metric is constant during the run. */
@@ -118,5 +120,5 @@ export function createCurveReader(
     return stored(run, expr) ?? evaluated(run, expr, point, positions.length, atSameX);
   };
 
-  return { placed, read, along };
+  return { isOverRounds, placed, read, along };
 }

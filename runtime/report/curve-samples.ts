@@ -61,7 +61,7 @@ export function curveSamples(
   const exprs = Object.values(heights).map(({ expr }) => expr);
   const others = runsRead(exprs, point, results).flatMap((run) => (!runs.includes(run) && reader.placed(run)) || []);
   let grid = curveGrid(seeds, others);
-  if (grid.isAligned && endsWithTrace(experiment))
+  if (grid.isAligned && !reader.isOverRounds && endsWithTrace(experiment))
     grid = curveGrid(
       grid.curves.map((curve, i) => asTraced(curve, runs[i])),
       others,
@@ -137,7 +137,7 @@ const endsWithTrace = ({ trace, run }: Experiment): boolean =>
   trace !== null && !(isOperation('train', run) && budgetOf(run.stop));
 
 function asTraced(curve: PlacedCurve, { trace }: SummaryRecord): PlacedCurve {
-  if (!trace || curve.isExtended || curve.rounds || trace.steps.length === curve.steps.length) return curve;
+  if (!trace || curve.isExtended || trace.steps.length === curve.steps.length) return curve;
   const steps = curve.steps.slice(0, -1);
   return { ...curve, steps, positions: curve.positions === curve.steps ? steps : curve.positions.slice(0, -1) };
 }

@@ -67,10 +67,15 @@ export function createSearch(space: Space, { seed, nRepeats, budget, stopping }:
   /** The trials of the next runs, once the exploration has ended. */
   let repeats: number[] = [];
 
+  /** A lucky single seed must not stop other trials. */
+  const hasAllSeeds = (trial: TrialSoFar): boolean => trial.outcomes[nSeeds - 1] !== undefined;
   const unrepeated = (): SearchRun | undefined => {
     const point = isWhole ? all[trials.length] : suggest(trials, remembered);
     // Halving needs the share of runs that are behind, which a selection of good ones would distort.
-    const compared = stops === 'clock' ? remembered.map((i) => trials[i]) : stops && trials.slice(-MOST_REMEMBERED);
+    const compared =
+      stops === 'clock'
+        ? remembered.map((i) => trials[i]).filter(hasAllSeeds)
+        : stops && trials.slice(-MOST_REMEMBERED);
     const known = compared?.flatMap(({ outcome }) => outcome ?? []) ?? [];
     const limit = stops && limitAfter(known, stops);
     return point && { trial: trials.length, repeat: 0, point, ...(limit && { limit }) };

@@ -118,6 +118,11 @@ describe('a round', () => {
     });
   }
 
+  itLong('in flight does not count when a run reaches its target within a budget', async () => {
+    const { rows } = await trained('delayed(0.05)', 'until loss < 0.49 within 1 rounds');
+    for (const { steps, communicationRounds } of rows) assert.deepEqual([steps, communicationRounds], [3, 1]);
+  });
+
   itLong('of asynchronous workers is one update, also with local steps', () =>
     reportsOfText(`experiment e {
       train quadratic([1]) with method across workers(4, computeTime: 1 s, barrier: asynchronous) for 8 rounds

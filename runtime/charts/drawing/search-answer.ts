@@ -22,9 +22,10 @@ export interface SearchAnswer {
 
 /** Settings with a smaller share are named together. */
 const LEAST_SHARE = 0.01;
+const SEEDS = 'number of seeds';
 
-export function answersOfSearches({ searches = [], axes }: ExperimentReport): readonly SearchAnswer[] {
-  return searches.map((search) => answerOfSearch(search, axes));
+export function answersOfSearches({ searches = [], axes, rows }: ExperimentReport): readonly SearchAnswer[] {
+  return searches.map((search) => answerOfSearch(search, axes, rows));
 }
 
 /** The sentences of a report's answer, such as warnings, without the one that states the best point of a search. */
@@ -39,6 +40,7 @@ export function answerBesideBest(report: ExperimentReport): string {
 function answerOfSearch(
   { at, goals, best, mattered, nTried, nValid, nStopped, screening, atEnds = [] }: SearchResult,
   axes: ExperimentReport['axes'],
+  rows: ExperimentReport['rows'],
 ): SearchAnswer {
   const describe = (values: SearchResult['at']): string =>
     axes
@@ -56,7 +58,7 @@ function answerOfSearch(
       ? 'no run has ended yet'
       : screening
         ? 'no point has a result'
-        : 'no run has reached its condition';
+        : whyNoPoint(rows.filter((row) => Object.entries(at).every(([axis, value]) => row[axis] === value)));
   // The next points have no fresh seeds, so that only the values in the search can be compared.
   const isOfSearch = best.some(({ fresh }) => fresh) && best.some((point) => !point.fresh || isPartial(point));
   const names = goals.map(({ label }) => (isOfSearch ? `${label} in the search` : label));
@@ -68,6 +70,7 @@ function answerOfSearch(
   const columns = [
     ...goals.map(({ unit }, i) => ({ name: names[i], unit })),
     ...axes.filter(({ name }) => best.some((point) => point.axes[name] !== undefined)),
+    ...(best.some(({ nRuns }) => nRuns) ? [{ name: SEEDS, unit: '' }] : []),
   ];
   const shares = mattered.filter(({ share }) => share >= LEAST_SHARE);
   const others = mattered.filter(({ share }) => share < LEAST_SHARE).flatMap((one) => one.axes);
@@ -79,9 +82,16 @@ function answerOfSearch(
     columns,
     rows: best.map((point) => ({
       ...point.axes,
+      ...(point.nRuns && { [SEEDS]: point.nRuns }),
       ...Object.fromEntries(names.map((name, i) => [name, ((isOfSearch && point.fresh?.inSearch) || point.values)[i]])),
     })),
   };
+}
+
+function whyNoPoint(rows: ExperimentReport['rows']): string {
+  if (rows.some(({ outcome }) => outcome === 'reached')) return 'no point has reached its condition with all its seeds';
+  const hasCompleteRun = rows.some(({ outcome = 'finished' }) => outcome === 'finished');
+  return hasCompleteRun ? 'no point has a result' : 'no run has reached its condition';
 }
 
 /** Whether some fresh seeds have no result. The mean of the others would favour the point, so it is never shown. */

@@ -201,6 +201,7 @@ function searchResults(
         best: front.map((trial) => ({
           axes: searchedOnly(trial.axes, searched),
           ...valuesOfPoint(experiment, trial, nFreshSeeds),
+          ...(front.some(({ records }) => records.length !== trial.records.length) && { nRuns: trial.records.length }),
         })),
         nTried: trials.length,
         nValid: valid.length,

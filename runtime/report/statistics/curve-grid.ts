@@ -40,7 +40,9 @@ export function curveGrid(seeds: readonly PlacedCurve[], others: readonly Placed
   };
   const ofBudget = curves.flatMap(({ gridPositions = [] }) => gridPositions).filter((one) => !exceeds(one, end));
   const sampled = aligned ? sharedSamples(aligned, end) : mergedPositions(curves, arrival, end);
-  const usual = union(sampled, aligned ? ofBudget.filter((one) => one === end) : ofBudget);
+  const endOfOthers = Math.min(...others.filter(({ isExtended }) => !isExtended).map(endOf));
+  const added = aligned ? ofBudget.filter((one) => one === end) : ofBudget;
+  const usual = union(sampled, exceeds(end, endOfOthers, STORED_PRECISION) ? [...added, endOfOthers] : added);
   const positions = withoutInterpolation(usual, ofBudget, [...curves, ...others]) ?? usual;
   return { curves, ...marks, positions, isAligned: aligned !== undefined };
 }

@@ -345,7 +345,7 @@ describe('a figure for a paper', () => {
     assert.deepEqual(head, ['Rate', 'easy: $f$', 'easy: $r$', 'hard: $f$', 'hard: $r$']);
     assert.equal(first[0], 'small');
     assertNear(first[1], lossAfter(5, 0.1), 0.005);
-    assert.match(reportLatex(report), /\\caption\{Values of \\textit\{f\}\.\}/);
+    assert.match(reportLatex(report), /\\caption\{Values of \$f\$\.\}/);
   });
 
   it('leaves out the earlier run', async () => {

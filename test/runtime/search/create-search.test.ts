@@ -53,6 +53,15 @@ const bestOf = (runs: readonly SearchRun[], outcomeOf: (run: SearchRun) => Outco
   Math.min(...runs.map((run) => outcomeOf(run).values[0]));
 
 describe('the runs of a search', () => {
+  it('are not stopped by a point whose other seeds miss the target', () => {
+    const space: Space = { axes: [{ form: 'ordered', count: 6 }] };
+    const lucky = ({ trial, repeat }: SearchRun): Outcome =>
+      trial > 0 ? { values: [10] } : { values: [1], missedBy: repeat };
+    const runs = runsOf(lucky, { space, budget: 17, nRepeats: 3, stopping: 'clock' });
+    assert.ok(runs.every(({ limit }) => (limit?.most ?? 10) >= 10));
+    assert.ok(runs.some(({ trial, repeat }) => trial > 0 && repeat === 2));
+  });
+
   itLong('are the same for any number of workers', () => {
     const alone = runsOf(bowl, { budget: 24 });
     for (const jobs of [2, AT_ONCE, 9]) assert.deepEqual(runsOf(bowl, { budget: 24, jobs }), alone);

@@ -43,10 +43,9 @@ export function observeBudget(
       withinBudget = limit.mayBeLast ? run.endAt({ step, hasArrived: !hasTarget, isAtBudget: true }) : undefined;
       return limit.isLast ? withinBudget : undefined;
     },
-    result({ step, isAtBudget, metrics }): undefined {
+    result({ step, metrics }): undefined {
       // A run that ends here has no need for the messages that are still in flight.
-      if (isAtBudget && PROGRESS_AXES[budget.axis].countsCommunication)
-        Object.assign(metrics, run.meter.completedPayload(step));
+      if (PROGRESS_AXES[budget.axis].countsCommunication) Object.assign(metrics, run.meter.completedPayload(step));
     },
   };
 }
