@@ -6,7 +6,8 @@ import type { Network } from '../../api/network.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { regularOrders } from './exact-order.ts';
 import { findNodes } from './find-nodes.ts';
-import { countsOf, haveSameSpeeds, nominalSpeeds, type Speeds } from './nominal-speeds.ts';
+import { withEvenPlanes } from './find-planes.ts';
+import { countsOf, haveSameSpeeds, medianOf, nominalSpeeds, type Speeds } from './nominal-speeds.ts';
 import { cellsOf } from './refine.ts';
 
 /** A speed of at most this share of the links, or of a single cable, is an exception. */
@@ -21,7 +22,8 @@ export function evenSpeeds(network: Network): readonly Speeds[] {
   const nominal = { ...network, ...nominalSpeeds(network) };
   const tiers = tiersOf(network);
   const isEven = tiers.every((links) => areAlike(nominal, links)) || isRegular(nominal);
-  const found = isEven ? [nominal] : repairsOf(nominal, tiers);
+  const [closest, ...others] = isEven ? [nominal] : repairsOf(nominal, tiers);
+  const found = [closest, withEvenPlanes(closest), ...others];
   return found
     .filter((one, i) => ![network, ...found.slice(0, i)].some((other) => haveSameSpeeds(one, other)))
     .map(({ bandwidth, latency }) => ({ bandwidth, latency }));
@@ -126,7 +128,7 @@ function byMajority(values: Float64Array, peers: LinkSets): Float64Array {
 function mediansOf(values: Float64Array, sets: LinkSets): Float64Array {
   const medians = values.slice();
   for (const links of sets) {
-    const median = Float64Array.from(links, (link) => values[link]).sort()[links.length >> 1];
+    const median = medianOf(values, links);
     for (const link of links) medians[link] = median;
   }
   return medians;

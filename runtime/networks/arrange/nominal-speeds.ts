@@ -43,6 +43,10 @@ export function countsOf(values: Float64Array): ReadonlyMap<number, number> {
   return counts;
 }
 
+/** The upper median of the values of `links`. */
+export const medianOf = (values: Float64Array, links: readonly number[]): number =>
+  Float64Array.from(links, (link) => values[link]).sort()[links.length >> 1];
+
 const planned = new WeakMap<Network, Network>();
 
 /** The network for which algorithms plan. */

@@ -36,7 +36,8 @@ The ring only sends in one direction. It uses a quarter of the links of a 2D tor
 **Channels** NCCL runs one ring per NIC. With \`channels: 8\`, there are eight rings, each with 1/8 of the message; between nodes
 whose GPUs have one NIC each, ring k uses rail k. With c NICs of bandwidth B, and NVLink that is faster than all NICs
 together, large messages take \`2 (n - 1) S / (n c B)\`. On grids, the rings alternate in direction. If all pairs of ranks have a link,
-n - 1 rings share none (n - 2 on 4 and 6 ranks), and reach the bound \`2 S / (n B)\`. On a network with several planes, the rings take them in turn.
+n - 1 rings share none (n - 2 on 4 and 6 ranks), and reach the bound \`2 S / (n B)\`. Channels skip a ring with a slow cable if sharing another one is faster.
+On a network with several planes, the rings take them in turn.
 
 **Large clusters** On large predefined machines, only two nodes are simulated, which gives the same time by symmetry. With channels, it is an estimate
 on an odd number of nodes, and where the rings have more than 33 million messages.

@@ -30,7 +30,19 @@ describe('uneven cables', () => {
   it('leave a full mesh its disjoint rings, which avoid a very slow cable', async () => {
     assertClose(await timeOf(fullMesh(0.9), 'ring(channels: 7)'), ringTime(8) / 7 / 0.9);
     assertClose(await timeOf(fullMesh(0.01), 'ring(channels: 3)'), ringTime(8) / 3);
-    assert((await timeOf(fullMesh(0.01), 'ring(channels: 7)')) < 1.001 * ringTime(8));
+  });
+
+  it('make channels share the rings of a full mesh that have no very slow cable', async () => {
+    // The two directions of the cable lie on two of the n - 1 rings.
+    for (const channels of [5, 6, 7]) {
+      const expected = (ringTime(8) * Math.ceil(channels / 5)) / channels;
+      assertClose(await timeOf(fullMesh(0.01), `ring(channels: ${channels})`), expected, `${channels} channels`);
+    }
+    for (const seven of [
+      `weakLink(fullyConnected(7, ${LINKS}), 2, 5, 0.01)`,
+      `placed(${fullMesh(0.01)}, [0, 1, 2, 3, 4, 5, 7])`,
+    ])
+      assertClose(await timeOf(seven, 'ring(channels: 3)'), ringTime(7) / 3, seven);
   });
 
   it('do so under a routing, in a called algorithm and in a training', async () => {
@@ -121,6 +133,34 @@ describe('channels on planes', () => {
       timeOf(`weakLink(${fabric(2)}, 0, 16, ${speed})`, 'ring(channels: 2)');
     assertClose(await timeAt(0.9), ringTime(16) / 2 / 0.9);
     assertClose(await timeAt(0.01), ringTime(16));
+  });
+
+  /** Eight ranks with one switch for each of `speeds`, in GB/s. */
+  const switchesAt = (...speeds: readonly number[]): string => `topology net {
+    node v[8]
+    switch w[${speeds.length}]
+    for i in 0 ..< 8 {
+      ${speeds.map((speed, plane) => `link v[i] <-> w[${plane}] (bandwidth: ${speed} GB/s)`).join('\n')}
+    }
+  }`;
+
+  it('use whole planes of different speeds, except much slower ones', async () => {
+    for (const [others, total] of [
+      [[0.9], 1.8],
+      [[0.7], 1.4],
+      [[1.1], 2],
+      [[0.1], 1],
+      [[0.01, 0.7], 1.4],
+      [[0.7, 0.9], 1.8],
+    ] as const)
+      assertClose(await timeOf('net', 'ring(channels: 2)', switchesAt(1, ...others)), ringTime(8) / total, `${others}`);
+    assertClose(await timeOf('net', 'ring', switchesAt(1, 0.9)), ringTime(8));
+  });
+
+  it('leave `direct` a slightly slower plane', async () => {
+    // In both phases, a port carries at most four messages of 2 MB.
+    assert((await timeOf('net', 'direct', switchesAt(1, 0.9))) < (1.001 * 0.016) / 0.9);
+    assertClose(await timeOf('net', 'direct', switchesAt(1, 0.1)), ringTime(8));
   });
 
   itLong('multiply the bandwidth of `nccl`, also on rails', async () => {
