@@ -13,7 +13,7 @@ export const disjointRingCount = (nodes: PartialNodes): number =>
 
 const knownRings = new WeakMap<PartialNodes, readonly (readonly number[])[]>();
 
-/** The ranks of each ring in order. Between two nodes, the rings take the rails that both have in turn. */
+/** The ranks of each ring in order. Between two nodes, the rings take the possible hops in turn. */
 export function ringsOnPartialNodes(nodes: PartialNodes, nChannels: number): readonly (readonly number[])[] {
   const known = knownRings.get(nodes);
   if (known?.length === nChannels) return known;
@@ -30,8 +30,10 @@ export function ringsOnPartialNodes(nodes: PartialNodes, nChannels: number): rea
 /**
  * For each channel of a tree or a hierarchy, the rank of each node that communicates with other nodes. Channels use the
  * rails that all nodes have. If these are few, they use all rails of the largest node, and share NICs in the others.
+ * On connected rails, there is one channel for each NIC of the smallest node.
  */
-export function leadersOfChannels({ ranks, railOf }: PartialNodes): readonly (readonly number[])[] {
+export function leadersOfChannels({ ranks, railOf, areRailsConnected }: PartialNodes): readonly (readonly number[])[] {
+  if (railOf && areRailsConnected) return leadersAcrossRails(ranks, railOf);
   const largest = ranks.reduce((most, node) => (node.length > most.length ? node : most));
   const all = largest.map((leader, nth) =>
     ranks.map((node) => (railOf ? node.find((rank) => railOf[rank] === railOf[leader]) : node.at(nth))),
@@ -43,21 +45,42 @@ export function leadersOfChannels({ ranks, railOf }: PartialNodes): readonly (re
   );
 }
 
+/** No two channels share a NIC. Channels that use fewer rails come first. */
+function leadersAcrossRails(ranks: PartialNodes['ranks'], railOf: readonly number[]): readonly (readonly number[])[] {
+  const smallest = ranks.reduce((least, node) => (node.length < least.length ? node : least));
+  const hops = ranks.map((node) => withOtherNics(hopsOnRails(smallest, node, railOf), smallest, node));
+  const railCount = (leaders: readonly number[]): number => new Set(leaders.map((rank) => railOf[rank])).size;
+  return smallest
+    .map((leader) => hops.map((toNode) => toNode.find(({ exit }) => exit === leader)!.entry))
+    .sort((a, b) => railCount(a) - railCount(b));
+}
+
 /** The ranks of each node, starting with its leader in channel `nth`. */
 export function chainsOfChannel(nodes: PartialNodes, nth: number): readonly (readonly number[])[] {
   const leaders = leadersOfChannels(nodes);
   return leaders[nth % leaders.length].map((leader, node) => pathBetween(nodes.ranks[node], leader, leader));
 }
 
-/** For each node, the possible hops to the next one. */
-function hopsBetween({ ranks, railOf }: PartialNodes): readonly (readonly Hop[])[] {
+/** For each node, the possible hops to the next one: the common rails, and then other NICs if they can communicate. */
+function hopsBetween({ ranks, railOf, areRailsConnected }: PartialNodes): readonly (readonly Hop[])[] {
   return ranks.map((own, node) => {
     const next = ranks[(node + 1) % ranks.length];
-    const onRails = own.flatMap((exit) =>
-      next.filter((entry) => railOf && railOf[entry] === railOf[exit]).map((entry) => ({ exit, entry })),
-    );
-    return onRails.length > 0 ? onRails : own.slice(0, next.length).map((exit, i) => ({ exit, entry: next[i] }));
+    const onRails = railOf ? hopsOnRails(own, next, railOf) : [];
+    return areRailsConnected || onRails.length === 0 ? withOtherNics(onRails, own, next) : onRails;
   });
+}
+
+function hopsOnRails(own: readonly number[], next: readonly number[], railOf: readonly number[]): readonly Hop[] {
+  return own.flatMap((exit) =>
+    next.filter((entry) => railOf[entry] === railOf[exit]).map((entry) => ({ exit, entry })),
+  );
+}
+
+/** Appends hops between the ranks of two nodes that `hops` leaves unused. */
+function withOtherNics(hops: readonly Hop[], own: readonly number[], next: readonly number[]): readonly Hop[] {
+  const exits = own.filter((rank) => hops.every(({ exit }) => exit !== rank));
+  const entries = next.filter((rank) => hops.every(({ entry }) => entry !== rank));
+  return [...hops, ...exits.slice(0, entries.length).map((exit, i) => ({ exit, entry: entries[i] }))];
 }
 
 /** By node and channel. The hops are rotated so that a ring enters and leaves a node at different ranks, if possible. */

@@ -23,6 +23,7 @@ export function irregularStructure(
     partialNodes: {
       ranks: nodes,
       ...(groups.rails && { railOf: places.map((place) => place % groups.size) }),
+      ...(groups.rails && areRailsConnected(whole) && { areRailsConnected: true }),
       ...(groups.mesh && { mesh: true }),
     },
   };
@@ -33,6 +34,26 @@ export function arrangedPlaces(whole: Network, ranks: readonly number[]): readon
   const { vertices } = arranged(whole);
   const placeOf = vertices && inverse(vertices);
   return placeOf ? ranks.map((rank) => placeOf[rank]) : ranks;
+}
+
+const knownConnected = new WeakMap<Network, boolean>();
+
+/** Whether a port of rank 0 reaches all ranks through switches alone. */
+function areRailsConnected(whole: Network): boolean {
+  const { shape, to, outStart, outLinks } = whole;
+  const linksFrom = (vertex: number): Int32Array => outLinks.subarray(outStart[vertex], outStart[vertex + 1]);
+  const reachesAllRanks = (port: number): boolean => {
+    const reached = new Set([to[port]]);
+    let nRanks = 0;
+    for (const vertex of reached) {
+      if (vertex < shape.nRanks) nRanks++;
+      else for (const link of linksFrom(vertex)) reached.add(to[link]);
+    }
+    return nRanks === shape.nRanks;
+  };
+  const found = knownConnected.get(whole) ?? linksFrom(0).some(reachesAllRanks);
+  knownConnected.set(whole, found);
+  return found;
 }
 
 function ranksByNode(places: readonly number[], nodeSize: number): readonly (readonly number[])[] {

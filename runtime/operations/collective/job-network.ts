@@ -3,7 +3,7 @@
  * that choose among others with its ranks sorted by host.
  */
 import type { AlgorithmDescriptor, Catalog } from '../../api/descriptor.ts';
-import type { Network } from '../../api/network.ts';
+import type { Network, PartialNodes } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { linkPlaces } from '../../nccl/model/link-places.ts';
@@ -21,8 +21,15 @@ const HOSTS_UNKNOWN =
   'each placed rank counts as a node, because the ranks are not listed host by host; NCCL may be faster';
 const NEEDS_EQUAL_NODES =
   'each rank counts as a node, because the algorithm fails on nodes with different numbers of ranks';
+const SEPARATE_RAILS =
+  'some NICs may be unused, because the nodes take part with different rails and no switch connects these; a cluster with spines between its rails can be faster';
 
-export const PLACEMENT_NOTES: readonly string[] = [THROUGH_IDLE_RANKS, HOSTS_UNKNOWN, NEEDS_EQUAL_NODES];
+export const PLACEMENT_NOTES: readonly string[] = [
+  THROUGH_IDLE_RANKS,
+  HOSTS_UNKNOWN,
+  NEEDS_EQUAL_NODES,
+  SEPARATE_RAILS,
+];
 
 /** `vertices` and `links` list all of the placed network, and end with the ones that `network` does not have. */
 export interface JobNetwork extends Arranged {
@@ -106,11 +113,20 @@ function derive(network: Network, sortsRanks: boolean, isLibrary: boolean): Omit
   const dropsIdle = (isLibrary || !hasRouters) && canForward(network, nOwn);
   const used = dropsIdle ? usedVertices(network, nOwn) : undefined;
   if (dropsIdle && !used && !hasRouters) notes.push(THROUGH_IDLE_RANKS);
+  if (used && irregular.partialNodes && lacksCommonRails(irregular.partialNodes)) notes.push(SEPARATE_RAILS);
   if (!used && !isSorted) return { network: structured, notes };
   const switches = [...network.outStart.subarray(1).keys()]
     .slice(ranks.length)
     .filter((vertex) => used?.has(vertex) ?? true);
   return { ...subnetwork(structured, [...order, ...switches]), notes };
+}
+
+/** Whether the rails are separate, and even the smallest node has a rail that another node lacks. */
+function lacksCommonRails({ ranks, railOf, areRailsConnected }: PartialNodes): boolean {
+  if (!railOf || areRailsConnected) return false;
+  const rails = ranks.map((node) => node.map((rank) => railOf[rank]));
+  const common = rails[0].filter((rail) => rails.every((ofNode) => ofNode.includes(rail)));
+  return rails.every(({ length }) => length > common.length);
 }
 
 /** Whether the job is one node, whose ranks each have a single link to the same switch. */

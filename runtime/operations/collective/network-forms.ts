@@ -7,8 +7,6 @@ import { descriptorIn, valuesOf } from '../../bodies/kind-of-value.ts';
 import { type FormRule, formRuleOf } from '../../collectives/build/planning-forms.ts';
 import { asRated } from '../../networks/arrange/nominal-speeds.ts';
 
-export { formsOf } from '../../collectives/build/planning-forms.ts';
-
 export interface CandidateInForm extends AlgorithmCandidate {
   /** The place of its network among the forms; 0 if absent. */
   readonly form?: number;

@@ -13,8 +13,9 @@ import { inNumbersOfFile } from '../../networks/arrange/renumber-schedule.ts';
 import { failed } from '../point-result.ts';
 import { bytesOfChunks, type Prepared, prepareKind, prepareNetwork, prepareSchedule } from '../prepare.ts';
 import { chooseLanes } from './choose-lanes.ts';
+import { formsOfJob } from './job-forms.ts';
 import { jobNetworkFor } from './job-network.ts';
-import { byLinksOf, type CandidateInForm, formsOf, plannedNetwork } from './network-forms.ts';
+import { byLinksOf, type CandidateInForm, plannedNetwork } from './network-forms.ts';
 import { forMessage } from './prepare-collective.ts';
 import { createAllReduceRunner } from './run-all-reduce.ts';
 
@@ -37,7 +38,7 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
   const rule = byLinksOf(catalog, spec.algorithm, collective);
   const planned = plannedNetwork(written.value, rule);
   const job = jobNetworkFor(catalog, planned, spec);
-  const forms = formsOf(job.network, rule, collective);
+  const forms = formsOfJob(job.network, rule, spec);
   const found = candidateOf(catalog, spec, forms.length);
   if (!found.ok) return found;
   const { label, protocol, form = 0, isChosen } = found.value;

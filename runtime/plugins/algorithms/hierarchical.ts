@@ -28,7 +28,8 @@ far fewer latencies. Only one direction of one dimension is used at a time; \`bu
 rank of a row to the first one crosses the whole row, with several latencies.
 
 **Unequal nodes** If a \`placed\` job or a round lacks some ranks, there is one shard for each rail that all nodes have. If fewer than half of the rails
-remain, shards share NICs instead. A reduce-scatter or an all-gather needs equal parts, and uses one ring through all ranks per NIC.
+remain, shards share NICs instead. If it is faster, equal nodes keep one shard per rank, and connected rails carry one per NIC of the smallest node.
+A reduce-scatter or an all-gather needs equal parts, and uses one ring through all ranks per NIC.
 
 **Large clusters** On more than 512 GPUs of a predefined machine or \`superpod\`, the time comes from this formula; for an all-to-all, it comes from the
 messages of one node.

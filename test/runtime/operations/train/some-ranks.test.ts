@@ -115,6 +115,46 @@ describe('a placed job on unequal nodes', () => {
   });
 });
 
+describe('a placed job on different rails', () => {
+  const CONNECTED = `topology connected {
+    node gpu[3, 4]
+    switch inside[3]
+    switch rail[4]
+    switch spine[1]
+    for i in 0 ..< 3, j in 0 ..< 4 {
+      link gpu[i, j] <-> inside[i] (bandwidth: 1000 GB/s)
+      link gpu[i, j] <-> rail[j] (${SPEED})
+    }
+    for j in 0 ..< 4 { link rail[j] <-> spine[0] (bandwidth: 3 GB/s) }
+  }`;
+  const resultOn = async (placement: string, algorithm: string) =>
+    resultOf(await specOf(`allreduce 1 GB on placed(${placement}) using ${algorithm}`, CONNECTED));
+
+  it('is no slower on equal nodes than with ranks paired by position', async () => {
+    const placement = `${RAILS}, [0, 1, 2, 4, 5, 7, 8, 10, 11, 13, 14, 15]`;
+    // Two of the three rings between four nodes share a NIC.
+    assertNear((await resultOn(placement, 'hierarchical')).time, (2 / 3) * (1.5 + 2 / 100), placement, 0.01);
+  });
+
+  it('uses only the common rail if rails are separate, and says so', async () => {
+    const { time, notes } = await resultOn(`${RAILS}, [0, 1, 5, 6]`, 'ring(channels: 2)');
+    assertNear(time, 1.5, 'one NIC', 0.01);
+    assert.match(String(notes), /NICs may be unused/);
+  });
+
+  for (const [ranks, algorithm, secondsOnOneNic] of [
+    ['0, 1, 5, 6', 'ring(channels: 2)', 1.5],
+    ['0, 1, 5, 6, 7', 'ring(channels: 2)', 1.6],
+    ['0, 1, 5, 6, 7', 'hierarchical', 1],
+  ] as const) {
+    it(`uses two NICs for ${algorithm} on ranks ${ranks} if rails are connected`, async () => {
+      const { time, notes } = await resultOn(`connected, [${ranks}]`, algorithm);
+      assertNear(time, secondsOnOneNic / 2, algorithm, 0.01);
+      assert.doesNotMatch(String(notes), /NICs may be unused/);
+    });
+  }
+});
+
 const MAX_MEMBERS = 9;
 
 /** Ascending, and near each other, so that some share a node. */
