@@ -14,6 +14,8 @@ const ESCAPES = /\\(?:([a-zA-Z]+)(\{?)|.)/g;
 const TEXT_COMMANDS = /^(?:new(?:line|page|command)|noindent|normalsize|today|tiny|text[a-z]{2,}|bf|rm|it|em)$/;
 /** `\ne.g.` and `\ni.e.` begin a line. */
 const ABBREVIATION = /\\n[a-z]\.[a-z]\./g;
+/** A path with the separators of Windows has a diagnostic of its own. */
+const PATH = /^"[^{$]*\w\.[a-z]\w+"$/i;
 const MEANINGS: Readonly<Record<string, string>> = {
   b: 'a backspace',
   f: 'a form feed',
@@ -45,7 +47,7 @@ export const withRawFormulas = (source: string): string =>
 
 export function lostTexCommands(file: string): readonly MarkedIssue[] {
   if (!file.includes('\\')) return [];
-  const texts = [...file.matchAll(LEXEME)].filter(([lexeme]) => lexeme.startsWith('"'));
+  const texts = [...file.matchAll(LEXEME)].filter(([lexeme]) => lexeme.startsWith('"') && !PATH.test(lexeme));
   return texts.flatMap(({ 0: source, index: offset }) => {
     const found: MarkedIssue[] = [];
     const mark = (issue: Issue | undefined, index: number, length: number): void => {

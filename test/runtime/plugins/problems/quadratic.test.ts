@@ -26,6 +26,7 @@ describe('quadratic', () => {
       stiffness: 4,
       optimum: 0,
       initialLoss: (2 + 1 + 4) / 2,
+      isDeterministic: true,
     });
     assert.deepEqual(gradientAt([1, -2, 0.5]).mean, [2, -2, 2]);
   });
