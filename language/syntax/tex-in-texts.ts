@@ -15,7 +15,7 @@ const TEXT_COMMANDS = /^(?:new(?:line|page|command)|noindent|normalsize|today|ti
 /** `\ne.g.` and `\ni.e.` begin a line. */
 const ABBREVIATION = /\\n[a-z]\.[a-z]\./g;
 /** A path with the separators of Windows has a diagnostic of its own. */
-const PATH = /^"[^{$]*\w\.[a-z]\w+"$/i;
+const PATH = /^"[^{$]+\.[a-z]\w+"$/i;
 const MEANINGS: Readonly<Record<string, string>> = {
   b: 'a backspace',
   f: 'a form feed',
