@@ -90,20 +90,31 @@ def curve_study(name: str, draw: random.Random, index: int, band: str) -> str:
 
 
 def seed_curve(run: dict, axis: str, height: str) -> pd.DataFrame:
-    """The trace of a run, and its last step."""
+    """The trace of a run, and its last step. A sample is known to be the value of the run from `x` to `held`."""
     curve = pd.DataFrame({**run["trace"]["values"], "step": run["trace"]["steps"]})
     last = {**run["metrics"], "step": run["metrics"]["steps"], "wallClock": run["metrics"]["elapsedTime"]}
     if not last["diverged"] and last["step"] > curve.step.iloc[-1]:
         curve = pd.concat([curve, pd.DataFrame([last])], ignore_index=True)
     curve = curve.assign(x=curve[axis], start=curve.loss[0] if "step" in height else np.nan)
-    return curve[["step", "x", "loss", "start"]].astype(float)
+    grid = run["trace"].get("grid", {})
+    held = dict(zip(grid["steps"], grid["positions"])) if grid.get("axis") == axis else {}
+    curve["held"] = [held.get(step, x) for step, x in zip(curve.step, curve.x)]
+    return curve[["step", "x", "held", "loss", "start"]].astype(float)
+
+
+def budget_on(axis: str, text: str) -> float:
+    """The amount until which a run that uses up its budget keeps its last value; 0 on other axes."""
+    unit = {"epochs": "epochs", "wallClock": "s", "communicationRounds": "rounds", "bytesUploaded": "B"}.get(axis)
+    found = re.search(rf"(?:for|within) (\d+) {unit}\b", text)
+    return float(found[1]) if found else 0
 
 
 def values_at(curve: pd.DataFrame, places: np.ndarray) -> pd.Series:
     """The value after the last step that fits; linear where the steps between two samples are not known."""
     following = curve.shift(-1).add_prefix("next_")
     found = pd.merge_asof(pd.DataFrame({"at": places * (1 + 1e-9)}), curve.join(following), left_on="at", right_on="x")
-    share = ((places - found.x) / (found.next_x - found.x)).where(found.next_step > found.step + 1, 0)
+    unknown = (found.next_step > found.step + 1) & (places > found.held * (1 + 1e-9))
+    share = ((places - found.x) / (found.next_x - found.x)).where(unknown, 0)
     loss = found.loss + (share * (found.next_loss - found.loss)).fillna(0)
     return (loss / found.start).fillna(loss**2)
 
@@ -204,7 +215,8 @@ class Statistics(unittest.TestCase):
         curves = [seed_curve(run, axis, height) for run in runs]
         finals = pd.DataFrame(run["metrics"] for run in runs)
         reached = finals.wallClock.notna() & ("until" in text)
-        ends = pd.Series([curve.x.iloc[-1] for curve in curves])
+        ends = pd.Series([curve.held.iloc[-1] for curve in curves])
+        ends = ends.where(reached | (finals.diverged > 0), ends.clip(lower=budget_on(axis, text)))
         end = ends.max() if reached.all() else ends[~reached].min()
         points = pd.DataFrame(series["points"])
         places = points.x.to_numpy(float)
