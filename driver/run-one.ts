@@ -6,6 +6,7 @@ import type { PluginRef } from '../runtime/api/plugin.ts';
 import type { ExperimentReport, Underway } from '../runtime/api/report.ts';
 import type { Origin, RunRecord, SummaryRecord } from '../runtime/api/run.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
+import { notesOf } from '../runtime/base/notes/note.ts';
 import { encodeRecord } from '../runtime/base/records/encode.ts';
 import type { EndedRun } from '../runtime/host/cache/store-request.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
@@ -141,8 +142,8 @@ export async function runOne(
   const why = crash && { problem: crash.message, isPassing: crash.isPassing || sorted.length > 0 };
   const judged = judge(prepared, sorted);
   // Formats such as CSV have no notes, and this one can mean that nothing was trained.
-  for (const warning of judged.report.notes?.filter(isInPlaceWarning) ?? [])
-    stderr.write(`warning: ${experiment.name}: ${warning}\n`);
+  for (const warning of notesOf(judged.report).filter(isInPlaceWarning))
+    stderr.write(`warning: ${experiment.name}: ${warning.text}\n`);
   return { ...judged, records: sorted, end, ...why, ...(measured && { measured }) };
 }
 

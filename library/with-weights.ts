@@ -1,7 +1,7 @@
 /** Adds the file of each run's saved weights to the rows of a report. */
 import type { ExperimentReport } from '../runtime/api/report.ts';
 import type { RunRecord } from '../runtime/api/run.ts';
-import { SAVED_WEIGHTS } from '../runtime/api/torch.ts';
+import { savedWeightsFile } from '../runtime/base/notes/saved-weights-file.ts';
 import { SEED } from '../runtime/report/rows.ts';
 
 const COLUMN = 'weightsFile';
@@ -10,7 +10,7 @@ export function rowsWithWeights({ rows }: ExperimentReport, records: readonly Ru
   const firstSeed = records.find((record) => record.type === 'header')?.seed ?? 0;
   const saved = records.flatMap((record) => {
     if (record.type !== 'summary' || record.isFresh) return [];
-    const file = record.notes?.find((note) => note.startsWith(SAVED_WEIGHTS))?.slice(SAVED_WEIGHTS.length);
+    const file = savedWeightsFile(record);
     return file === undefined
       ? []
       : [{ file, axes: Object.entries({ ...record.axes, [SEED]: firstSeed + record.repeat }) }];

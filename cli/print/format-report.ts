@@ -5,7 +5,7 @@ import type { Environment } from '../../driver/environment.ts';
 import { plainText } from '../../driver/plain-text.ts';
 import type { RunOutcome } from '../../driver/run-one.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
-import { answerBesideBest, answersOfSearches } from '../../runtime/charts/drawing/search-answer.ts';
+import { answersOfSearches, withoutBestPoint } from '../../runtime/charts/drawing/search-answer.ts';
 import { cellText } from '../../runtime/charts/tables/seed-means.ts';
 import { isSummary } from '../../runtime/charts/tables/summary-table.ts';
 import { mentionedColumns, withoutEmptyColumns } from '../../runtime/charts/tables/table-columns.ts';
@@ -71,14 +71,13 @@ function answerLine(report: ExperimentReport, colors: boolean): string {
   const [first, second] = answersOfSearches(report);
   const { answer } = report;
   if (!first || second || !answer) return sentenceOf(report, colors);
-  const text = answerBesideBest(report);
-  return text && sentenceOf({ ...report, answer: { ...answer, text } }, colors);
+  return sentenceOf({ ...report, answer: withoutBestPoint(answer) }, colors);
 }
 
 function sentenceOf({ answer }: ExperimentReport, colors: boolean): string {
   if (!answer) return '';
   const { bold, yellow } = pc.createColors(colors);
-  const text = bold(withoutMarkup(splitDescriptions(answer.text).text));
+  const text = bold(withoutMarkup(splitDescriptions(answer).text));
   return `\n${answer.isWarning ? yellow(text) : text}`;
 }
 
@@ -86,7 +85,7 @@ const withoutMarkup = (text: string): string => plainText(text).replaceAll('`', 
 
 /** Sentences of the answer that only describe the runs are notes, as in the panel. */
 const descriptionsOf = ({ answer }: ExperimentReport): string =>
-  splitDescriptions(answer?.text ?? '')
+  splitDescriptions(answer)
     .notes.map((note) => `note: ${withoutMarkup(note)}\n`)
     .join('');
 
@@ -98,7 +97,7 @@ function chartsOf(
   { colors, stdout }: Pick<Environment, 'colors' | 'stdout'>,
 ): string {
   const titled = charts.map((chart) => (chart.title === title ? { ...chart, title: '' } : chart));
-  return drawCharts(titled, { colors, width: stdout.columns ?? LINE, said: answer?.text });
+  return drawCharts(titled, { colors, width: stdout.columns ?? LINE, said: answer });
 }
 
 const notesOf = ({ notes = [] }: ExperimentReport): string => notes.map((note) => `note: ${note}\n`).join('');

@@ -5,7 +5,7 @@
 import pc from 'picocolors';
 import stringWidth from 'string-width';
 import { plainText } from '../../driver/plain-text.ts';
-import type { ChartModel } from '../../runtime/api/report.ts';
+import type { Answer, ChartModel } from '../../runtime/api/report.ts';
 import { answerBelow } from '../../runtime/charts/drawing/answer.ts';
 import { withinLimits } from '../../runtime/charts/drawing/axis-limits.ts';
 import { FORMS } from '../../runtime/charts/drawing/chart-forms.ts';
@@ -29,11 +29,11 @@ export interface TextOptions {
   /** Characters of a line. */
   readonly width: number;
   /** The answer above the charts. A chart does not repeat it. */
-  readonly said?: string;
+  readonly said?: Answer;
 }
 
 /** Each chart has its title and a sentence above, and an empty line below. */
-export function drawCharts(charts: readonly ChartModel[], { colors, width, said = '' }: TextOptions): string {
+export function drawCharts(charts: readonly ChartModel[], { colors, width, said }: TextOptions): string {
   const { bold } = pc.createColors(colors);
   const paint = createPaint(colors);
   return charts

@@ -8,6 +8,8 @@ import type {
   ReportColumn,
   SeriesChartModel,
 } from '../../runtime/api/report.ts';
+import { composeAnswer } from '../../runtime/base/notes/answer.ts';
+import { answerNote, warningNote } from '../../runtime/base/notes/note.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
 import { mainMetric } from '../../runtime/host/runs/run-summary.ts';
 import { ABSENT, type ComparedRun, inSweep } from './compared-runs.ts';
@@ -91,11 +93,12 @@ function bestRun(runs: readonly ComparedRun[]): Answer | undefined {
   const quantity = `${runs.some(({ report }) => report.progress.seeds) ? 'mean ' : ''}\`${name}\``;
   const owners = best.length === runs.length ? 'all runs' : best.join(' and ');
   const nLeftOut = runs.length - ranked.length;
-  const leftOut =
-    nLeftOut > 0 ? ` ${nLeftOut} of ${runs.length} runs ${nLeftOut === 1 ? 'is' : 'are'} incomplete.` : '';
-  return {
-    text: `The ${isHigherBetter ? 'highest' : 'lowest'} ${quantity} is ${formatQuantity(value, unit)}, for ${owners}.${leftOut}`,
-  };
+  const text = `The ${isHigherBetter ? 'highest' : 'lowest'} ${quantity} is ${formatQuantity(value, unit)}, for ${owners}.`;
+  const leftOut = `${nLeftOut} of ${runs.length} runs ${nLeftOut === 1 ? 'is' : 'are'} incomplete.`;
+  return composeAnswer([
+    answerNote('comparison/best', text, { quantity: name, value }),
+    nLeftOut > 0 && warningNote('comparison/incomplete', leftOut, { count: nLeftOut }),
+  ]);
 }
 
 export const hasOnePoint = ({ report }: ComparedRun): boolean => report.axes.every(({ name }) => name === 'seed');

@@ -4,7 +4,7 @@
  */
 
 import type { ExperimentReport } from '../../runtime/api/report.ts';
-import { answersOfSearches, type SearchAnswer } from '../../runtime/charts/drawing/search-answer.ts';
+import { answersOfSearches, type SearchAnswer, statesBestPoint } from '../../runtime/charts/drawing/search-answer.ts';
 import { cellText } from '../../runtime/charts/tables/seed-means.ts';
 import type { FromPanel } from '../messages.ts';
 import { element, prose } from './element.ts';
@@ -30,7 +30,7 @@ export function createSearches(post: (message: FromPanel) => void, folds: FoldSt
       root.hidden = answers.length === 0;
       fold.setCount(answers.length);
       write.disabled = isRunning || answers.every(({ rows }) => rows.length === 0);
-      const isInHeader = answers.length === 1 && report?.answer?.text.includes(answers[0].best);
+      const isInHeader = answers.length === 1 && statesBestPoint(report?.answer);
       // Replacing an unchanged answer would lose the focus.
       const next = JSON.stringify([answers, isInHeader]);
       if (next === drawn) return;

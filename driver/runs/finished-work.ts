@@ -51,7 +51,7 @@ export async function finishedWork(continuation: Continuation, environment: Envi
     ...modelsIn(experiment).map(({ uri }) => originalOf(fileURLToPath(uri))),
     fileURLToPath(original.source),
   ];
-  const finished = results.filter(({ notes }) => hasSavedWeights(notes, files));
+  const finished = results.filter((result) => hasSavedWeights(result, files));
   const nLost = results.length - finished.length;
   return nLost === 0
     ? { finished }

@@ -41,6 +41,8 @@ export interface DatasetDescriptor<P extends Params = Params> extends Descriptor
   shape(values: ValuesOf<P>): DatasetShape;
   /** For data from files: what was selected and what was ignored, as a sentence for hover and results. */
   describe?(values: ValuesOf<P>): string | undefined;
+  /** Whether data was dropped or replaced, which makes the sentence of `describe` a warning. */
+  altersData?(values: ValuesOf<P>): boolean;
   /**
    * Returns equal data for equal values. Random data use their own seed, so that repeated runs train on the same
    * samples.

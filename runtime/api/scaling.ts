@@ -102,6 +102,3 @@ export function defineScaling<const P extends Params>(
 ): ScalingDescriptor {
   return { category: 'scaling', ...descriptor } as unknown as ScalingDescriptor;
 }
-
-/** The words by which the note of a plan says that a scaling law was used beyond its measurements. */
-export const EXTRAPOLATED = 'is extrapolated';

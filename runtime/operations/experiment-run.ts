@@ -8,6 +8,7 @@ import { operationOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { EndRecord, FailureRecord, HeaderRecord, Metrics, RunSpec, SummaryRecord } from '../api/run.ts';
 import type { Course } from '../api/training.ts';
+import { givenNotes, noteFields } from '../base/notes/note.ts';
 import { withLastStep } from '../report/statistics/curves.ts';
 import { announceRun } from '../training/loop/step-progress.ts';
 import { createCallComputer } from './compute-calls.ts';
@@ -106,14 +107,14 @@ export function createExperimentRun(
       if (!result.ok) return failureAt(run, id, result.failure);
       const figures = inOrder(result.metrics, metrics);
       const place = { experiment: name, point, repeat, id, axes: axesAt(point) };
-      const { engine, chosen, notes, collisions, network, kept } = result;
+      const { engine, chosen, collisions, network, kept } = result;
       return withCalls(run, {
         type: 'summary',
         ...place,
         metrics: figures,
         ...(engine && { engine }),
         ...(chosen && { chosen }),
-        ...(notes && { notes }),
+        ...noteFields(givenNotes(result)),
         ...(network && repeat === 0 && { network }),
         ...(collisions && { collisions }),
         ...kept,

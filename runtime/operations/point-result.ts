@@ -2,6 +2,7 @@
 
 import type { Finding } from '../api/issue.ts';
 import type { RecordedNetwork } from '../api/network-picture.ts';
+import type { Note, NoteOrText } from '../api/note.ts';
 import type { Collisions, Metrics } from '../api/run.ts';
 import type { KeptOfRun } from '../api/training.ts';
 import { STOPPED_BY_USER } from '../api/unfinished.ts';
@@ -19,8 +20,10 @@ export type PointResult =
       readonly chosen?: string;
       /** What the times of the run leave out. */
       readonly notes?: readonly string[];
+      /** The entries of `notes` that have a code. */
+      readonly structuredNotes?: readonly Note[];
       /** The note on the routes that it assumed, until the point adds it to `notes`. */
-      readonly routes?: string;
+      readonly routes?: NoteOrText;
       readonly collisions?: Collisions;
       readonly network?: RecordedNetwork;
       readonly kept?: KeptOfRun;

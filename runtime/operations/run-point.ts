@@ -6,6 +6,7 @@
 import type { Catalog } from '../api/descriptor.ts';
 import { type ByOperation, byOperation } from '../api/operations.ts';
 import type { RunSpec } from '../api/run.ts';
+import { givenNotes, noteFields } from '../base/notes/note.ts';
 import { withInPlaceWarnings } from '../sdk/validation/check-in-place.ts';
 import { withParts, withRouteNote } from './collective/part-runner.ts';
 import { noteOfPlan } from './collective/route-notes.ts';
@@ -44,7 +45,9 @@ export function createPointRunner(catalog: Catalog, threads?: GradientThreads, t
   return (spec) => {
     try {
       const { result, warnings } = withInPlaceWarnings(() => withRouteNote(byOperation(runners, spec)));
-      return result.ok && warnings.length > 0 ? { ...result, notes: [...warnings, ...(result.notes ?? [])] } : result;
+      return result.ok && warnings.length > 0
+        ? { ...result, ...noteFields([...warnings, ...givenNotes(result)]) }
+        : result;
     } catch (error) {
       return failed(failureOf(error));
     }

@@ -1,6 +1,7 @@
 /** Failures in bodies: their lines in the source, and the curves of the runs up to there. */
 import type { BodyPlaces, Experiment } from '../api/plan.ts';
 import type { BodyFault, RunRecord } from '../api/run.ts';
+import { withChangedNotes } from '../base/notes/note.ts';
 import { collectResults, type Results } from './results.ts';
 
 /** Adds the line to the fault of a record, and to the message or note that describes it. */
@@ -16,7 +17,7 @@ export function withLineOfFault(record: RunRecord, bodies: readonly BodyPlaces[]
   const found = { ...fault, line, ...(file && { file }) };
   return record.type === 'failure'
     ? { ...record, message: located(record.message), fault: found }
-    : { ...record, notes: record.notes?.map(located), fault: found };
+    : { ...withChangedNotes(record, located), fault: found };
 }
 
 /** The first fault at each statement. */

@@ -1,10 +1,10 @@
-/**
- * Splits the text of a report into an answer of one sentence, warnings that must stay visible, and notes that can be
- * folded. Any sentence that is not a known description counts as a warning.
- */
-import type { ExperimentReport } from '../api/report.ts';
-import { isPartial } from '../charts/drawing/search-answer.ts';
-import { isDescription } from './descriptions.ts';
+/** Sorts the notes of a report into an answer of one sentence, warnings that must stay visible, and notes that can be folded. */
+
+import type { Note } from '../api/note.ts';
+import type { Answer, ExperimentReport } from '../api/report.ts';
+import { composeAnswer, sentencesOf } from '../base/notes/answer.ts';
+import { notesOf, textOfNote, warningNote } from '../base/notes/note.ts';
+import { BEST_POINT, isPartial } from '../charts/drawing/search-answer.ts';
 
 export interface Headline {
   readonly answer: string | undefined;
@@ -12,46 +12,55 @@ export interface Headline {
   readonly notes: readonly string[];
 }
 
-/** Warnings that precede the result in the text of an answer. */
-const LEADING_WARNING = /^Warning: |^\d+ of \d+ runs diverged|^With .* rose from /;
+const isDescription = ({ role }: Note): boolean => role === 'description';
 
 export function headlineOf(report: ExperimentReport): Headline {
-  const sentences = sentencesOf(report.answer?.text ?? '');
-  const answer = sentences.find((text) => !LEADING_WARNING.test(text) && !isDescription(text)) ?? sentences.at(0);
-  const others = [...sentences.filter((text) => text !== answer), ...searchWarnings(report), ...(report.notes ?? [])];
+  const sentences = sentencesOf(report.answer);
+  const answer = sentences.find(({ role }) => role === 'answer') ?? sentences.at(0);
+  const others = [
+    ...sentences.filter((note) => note !== answer),
+    ...searchWarnings(report, answer),
+    ...notesOf(report),
+  ];
   const failed = report.warnings?.map(({ message }) => message) ?? [];
   const engines = report.engines.map(({ name }) => `\`${name}\``).join(' and ');
   const fidelity = engines ? [`the network is simulated with fidelity ${engines}`] : [];
   return {
-    answer,
-    warnings: [...failed, ...others.filter((text) => !isDescription(text))].map(asSentence),
-    notes: [...others.filter(isDescription), ...fidelity].map(asSentence),
+    answer: composeAnswer([answer], report.answer)?.text,
+    warnings: [...failed, ...others.filter((note) => !isDescription(note)).map(textOfNote)].map(asSentence),
+    notes: [...others.filter(isDescription).map(textOfNote), ...fidelity].map(asSentence),
   };
 }
 
 /** The text of an answer without its descriptions, and these, for outputs that print all warnings with the answer. */
-export function splitDescriptions(text: string): { readonly text: string; readonly notes: readonly string[] } {
-  const [first, ...others] = sentencesOf(text);
-  const kept = [first, ...others.filter((one) => !isDescription(one))];
-  return { text: kept.join(' '), notes: others.filter(isDescription) };
-}
-
-/** A full stop inside backticks or before a lower-case word does not end a sentence. */
-function sentencesOf(text: string): readonly string[] {
-  const sentences = text.match(/(?:`[^`]*`|.)+?(?:\.(?= (?:[A-Z\d`]|\w+ = ))|$)/gs) ?? [];
-  return sentences.map((sentence) => sentence.trim());
+export function splitDescriptions(answer: Answer | undefined): {
+  readonly text: string;
+  readonly notes: readonly string[];
+} {
+  const [first, ...others] = sentencesOf(answer);
+  const kept = composeAnswer([first, ...others.filter((note) => !isDescription(note))], answer);
+  return { text: kept?.text ?? '', notes: others.filter(isDescription).map(textOfNote) };
 }
 
 const asSentence = (text: string): string =>
   text.replace(/^[a-z](?=[a-z]*:? (?!=))/, (first) => first.toUpperCase()).replace(/[^.?!]$/, '$&.');
 
 /** The answer of several independent searches covers only the best one. */
-function searchWarnings({ searches = [], answer }: ExperimentReport): readonly string[] {
-  if (searches.length < 2 || !answer?.text.startsWith('Best of ')) return [];
+function searchWarnings({ searches = [] }: ExperimentReport, answer: Note | undefined): readonly Note[] {
+  if (searches.length < 2 || answer?.code !== BEST_POINT || !answer.data?.isFound) return [];
   const nIncomplete = searches.filter(({ best }) => best.length === 0 || isPartial(best[0])).length;
   const nAtEnds = searches.filter(({ atEnds }) => atEnds).length;
   return [
-    ...(nIncomplete > 0 ? [`Results are missing for ${nIncomplete} of ${searches.length} searches.`] : []),
-    ...(nAtEnds > 0 ? [`In ${nAtEnds} of ${searches.length} searches, a best value is at an end of its range.`] : []),
+    ...(nIncomplete > 0
+      ? [warningNote('search/missing', `Results are missing for ${nIncomplete} of ${searches.length} searches.`)]
+      : []),
+    ...(nAtEnds > 0
+      ? [
+          warningNote(
+            'search/at-ends',
+            `In ${nAtEnds} of ${searches.length} searches, a best value is at an end of its range.`,
+          ),
+        ]
+      : []),
   ];
 }

@@ -1,6 +1,8 @@
 /** The report of a run of an exported `train.py`: its curve and its measured times, beside their simulation. */
 import type { Answer, ChartModel, ChartPoint, ExperimentReport } from '../api/report.ts';
 import type { HeaderRecord, RealRun, SummaryRecord } from '../api/run.ts';
+import { composeAnswer } from '../base/notes/answer.ts';
+import { answerNote, warningNote } from '../base/notes/note.ts';
 import { formatQuantity } from '../base/units/format.ts';
 import { scaleFor } from '../charts/build/series.ts';
 
@@ -94,9 +96,18 @@ function deviation(predicted: number, measured: number): string {
   return `${percent === 0 ? 'within 1 %' : `${Math.abs(percent)} % too ${percent < 0 ? 'short' : 'long'}`} (${both})`;
 }
 
-function answerOf(real: SummaryRecord, simulated: SummaryRecord | undefined, warnings: readonly string[]): Answer {
-  const text = [...timeSentences(stepTimeOf(real), simulated), ...warnings].join(' ');
-  return { text, ...(warnings.length > 0 && { isWarning: true }) };
+function answerOf(
+  real: SummaryRecord,
+  simulated: SummaryRecord | undefined,
+  warnings: readonly string[],
+): Answer | undefined {
+  const [time, ...hints] = timeSentences(stepTimeOf(real), simulated);
+  const sentences = [
+    answerNote('real/step-time', time),
+    ...hints.map((text) => warningNote('real/no-prediction', text)),
+    ...warnings.map((text) => warningNote('real/differs', text)),
+  ];
+  return composeAnswer(sentences, { isWarning: warnings.length > 0 });
 }
 
 function timeSentences(measured: StepTime | undefined, simulated: SummaryRecord | undefined): readonly string[] {

@@ -1,40 +1,53 @@
 /** Collects the notes of all runs, each once. */
+
+import type { Note, NoteOrText } from '../api/note.ts';
 import type { SummaryRecord } from '../api/run.ts';
 import { groupBy } from '../base/group-by.ts';
-import { measuredNoteOf } from '../base/text/measured-notes.ts';
+import { DATA_CODE, dataNote } from '../base/notes/data-note.ts';
+import { givenNotes, textOfNote } from '../base/notes/note.ts';
+import { PLAIN_TEXT, readPlainNote } from '../base/notes/read-plain-text.ts';
 import type { Results } from './results.ts';
 
-const DATA = 'data: ';
+type Runs = readonly SummaryRecord[];
 
-/**
- * If an axis selects the data set, each description of data names its value of that axis. Of notes that differ only in
- * a measured value, the most severe one is kept, with its point.
- */
-export function notesOfRuns({ finished, grid, describePoint }: Results): readonly string[] {
-  const runs = finished.filter((record) => record?.type === 'summary');
+const isMeasured = ({ data }: Note): boolean => typeof data?.severity === 'number';
+const hasNote = ({ notes = [] }: SummaryRecord, { text }: Note): boolean => notes.includes(text);
 
-  function mostSevere(alike: readonly string[]): string {
-    const severityOf = (note: string): number => measuredNoteOf(note)?.severity ?? 0;
-    const note = alike.reduce((worst, other) => (severityOf(other) > severityOf(worst) ? other : worst));
-    const affected = runs.filter(({ notes = [] }) => notes.includes(note));
-    if (affected.length === runs.length) return note;
-    const names = new Set(grid.axes.map(({ name }) => name));
-    const place = names.size > 0 ? `with ${describePoint(affected[0].point, names)}, ` : '';
-    const texts = new Set(alike);
-    const count = runs.filter(({ notes = [] }) => notes.some((other) => texts.has(other))).length;
-    return `${place}${note}${count > 1 ? ` (the most affected of ${count} such runs)` : ''}`;
-  }
-
-  const distinct = [...new Set(runs.flatMap(({ notes = [] }) => notes))];
-  return [...groupBy(distinct, (note) => measuredNoteOf(note)?.kind ?? note).values()].map((alike) => {
+export function notesOfRuns(results: Results): readonly NoteOrText[] {
+  const runs = results.finished.filter((record) => record?.type === 'summary');
+  const distinct = [...groupBy(runs.flatMap(givenNotes), textOfNote).values()].map(([note]) =>
+    typeof note === 'string' ? readPlainNote(note) : note,
+  );
+  return [...groupBy(distinct, (note) => (isMeasured(note) ? note.code : note.text)).values()].map((alike) => {
     const [note] = alike;
-    if (measuredNoteOf(note)) return mostSevere(alike);
-    const hasNote = ({ notes = [] }: SummaryRecord): boolean => notes.includes(note);
-    if (!note.startsWith(DATA) || runs.every(hasNote)) return note;
-    const first = runs.find(hasNote)!;
-    const axis = grid.axes.find(({ name }) =>
-      runs.every((run) => hasNote(run) === (run.axes[name] === first.axes[name])),
-    );
-    return axis ? `${DATA}with ${describePoint(first.point, new Set([axis.name]))}, ${note.slice(DATA.length)}` : note;
+    if (isMeasured(note)) return mostSevere(alike, runs, results);
+    if (note.code === DATA_CODE) return withAxisOfData(note, runs, results);
+    return note.code === PLAIN_TEXT ? note.text : note;
   });
+}
+
+/** Of notes that differ only in a measured value, the most severe one, with its point. */
+function mostSevere(alike: readonly Note[], runs: Runs, { grid, describePoint }: Results): Note {
+  const note = alike.reduce((worst, other) =>
+    Number(other.data?.severity) > Number(worst.data?.severity) ? other : worst,
+  );
+  const affected = runs.filter((run) => hasNote(run, note));
+  if (affected.length === runs.length) return note;
+  const names = new Set(grid.axes.map(({ name }) => name));
+  const place = names.size > 0 ? `with ${describePoint(affected[0].point, names)}, ` : '';
+  const texts = new Set(alike.map(textOfNote));
+  const count = runs.filter(({ notes = [] }) => notes.some((other) => texts.has(other))).length;
+  return { ...note, text: `${place}${note.text}${count > 1 ? ` (the most affected of ${count} such runs)` : ''}` };
+}
+
+/** If an axis selects the data set, the note names its value of that axis. */
+function withAxisOfData(note: Note, runs: Runs, { grid, describePoint }: Results): Note {
+  if (runs.every((run) => hasNote(run, note))) return note;
+  const first = runs.find((run) => hasNote(run, note))!;
+  const axis = grid.axes.find(({ name }) =>
+    runs.every((run) => hasNote(run, note) === (run.axes[name] === first.axes[name])),
+  );
+  return axis
+    ? dataNote(String(note.data?.samples), note.role, describePoint(first.point, new Set([axis.name])))
+    : note;
 }

@@ -3,12 +3,15 @@
  * a `chart` line the charts that fit its operation.
  */
 
+import type { Note } from '../api/note.ts';
 import { isOperation, type Operation, operationOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { Answer, ChartModel, ExperimentReport, HeatmapModel } from '../api/report.ts';
 import type { RunRecord } from '../api/run.ts';
-import { answerOf, rankedQuantity } from '../charts/drawing/answer.ts';
-import { answersOfSearches, isPartial } from '../charts/drawing/search-answer.ts';
+import { composeAnswer, continued, sentencesOf } from '../base/notes/answer.ts';
+import { answerNote, warningNote } from '../base/notes/note.ts';
+import { chartNote, rankedQuantity } from '../charts/drawing/answer.ts';
+import { answersOfSearches, BEST_POINT, isPartial } from '../charts/drawing/search-answer.ts';
 import { isSummary } from '../charts/tables/summary-table.ts';
 import { chartAnswer } from './answers/chart-answer.ts';
 import { COLLECTIVE, STEP, type Timed, timeAnswer } from './answers/collective-answer.ts';
@@ -42,14 +45,14 @@ type Points = readonly FinishedPoint[];
 /** How the results of an operation are summed up. */
 interface Summary {
   /** `ofChart` is the sentence of the first chart that has one. */
-  answer(experiment: Experiment, results: Results, points: Points, ofChart: string | undefined): Answer | undefined;
+  answer(experiment: Experiment, results: Results, points: Points, ofChart: Note | undefined): Answer | undefined;
   charts(experiment: Experiment, results: Results, points: Points): readonly ChartModel[];
 }
 
 const answerOfTime =
   (timed: Timed): Summary['answer'] =>
   (_, results, points, ofChart) =>
-    ofChart === undefined ? timeAnswer(timed, results, points) : { text: ofChart };
+    composeAnswer([ofChart ?? timeAnswer(timed, results, points)]);
 
 const SUMMARIES: Readonly<Record<Operation, Summary>> = {
   allreduce: { answer: answerOfTime(COLLECTIVE), charts: collectiveCharts },
@@ -153,22 +156,25 @@ const comparesSame = (a: HeatmapModel, b: HeatmapModel): boolean =>
   rankedQuantity(a.value.label) === rankedQuantity(b.value.label);
 
 /** Some learning rates are expected to diverge, so only a method without any result is a warning. */
-function tunedAnswer({ best, atEnds }: Tuning, table: HeatmapModel, diverged?: string): Answer | undefined {
-  const text = answerOf(withShownUnits(table, best.experiment));
-  if (!text) return undefined;
+function tunedAnswer({ best, atEnds }: Tuning, table: HeatmapModel, diverged?: Note): Answer | undefined {
+  const verdict = chartNote(withShownUnits(table, best.experiment));
+  if (!verdict) return undefined;
   const lost = table.y.values.filter((_, row) => table.cells[row].includes(null)).map((name) => quoted(String(name)));
   const sentences = [
-    `After tuning, ${continued(text)}`,
-    lost.length > 0 && `Results are missing for ${lost.join(' and ')}.`,
+    { ...verdict, text: `After tuning, ${continued(verdict.text)}` },
+    lost.length > 0 && warningNote('search/missing', `Results are missing for ${lost.join(' and ')}.`),
     atEnds.length > 0 &&
-      `Some best values of ${atEnds.join(' and ')} are at an end of their range, so a wider range may do better.`,
+      warningNote(
+        'search/at-ends',
+        `Some best values of ${atEnds.join(' and ')} are at an end of their range, so a wider range may do better.`,
+      ),
     diverged,
   ];
-  return { text: sentences.filter(Boolean).join(' '), ...(lost.length > 0 && { isWarning: true }) };
+  return composeAnswer(sentences, { isWarning: lost.length > 0 });
 }
 
 /** Of several searches, that with the best value. */
-function bestOf(report: ExperimentReport): Answer {
+function bestOf(report: ExperimentReport): Answer | undefined {
   const { searches = [] } = report;
   const values = searches.map(({ best, goals }) =>
     best.length === 0 || isPartial(best[0])
@@ -177,21 +183,37 @@ function bestOf(report: ExperimentReport): Answer {
   );
   const first = values.indexOf(Math.min(...values));
   const [{ best }] = answersOfSearches({ ...report, searches: [searches[first]] });
-  if (values[first] === Number.POSITIVE_INFINITY) return { text: `There is no best point: ${best}.`, isWarning: true };
+  if (values[first] === Number.POSITIVE_INFINITY)
+    return composeAnswer([answerNote(BEST_POINT, `There is no best point: ${best}.`, { isFound: false })], {
+      isWarning: true,
+    });
   const nTied = values.filter((value) => value === values[first]).length - 1;
   const tied = nTied > 0 ? ` (tied with ${counted(nTied, 'other')})` : '';
-  return { text: `Best${searches.length > 1 ? ` of ${searches.length} searches${tied}, at` : ':'} ${best}.` };
+  const text = `Best${searches.length > 1 ? ` of ${searches.length} searches${tied}, at` : ':'} ${best}.`;
+  return composeAnswer([answerNote(BEST_POINT, text, { isFound: true })]);
 }
 
 function allFailed({ failures, progress }: ExperimentReport): Answer | undefined {
   if (failures.length === 0 || failures.length < progress.total) return undefined;
   const head = failures.length === 1 ? 'The run failed' : `All ${counted(failures.length, 'run')} failed, the first`;
-  return { text: `${head}: ${failures[0].message}.`, isWarning: true };
+  return composeAnswer([answerNote('sweep/failed', `${head}: ${failures[0].message}.`, { count: failures.length })], {
+    isWarning: true,
+  });
 }
 
 /** Fields are in the order of the schema of reports, so that a stored report is written again with the same bytes. */
 function completed(
-  { experiment: name, title, axes, metrics, engines, notes, warnings = [], ...others }: ExperimentReport,
+  {
+    experiment: name,
+    title,
+    axes,
+    metrics,
+    engines,
+    notes,
+    structuredNotes,
+    warnings = [],
+    ...others
+  }: ExperimentReport,
   experiment: Experiment,
   answer: Answer | undefined,
   charts: readonly ChartModel[],
@@ -203,19 +225,17 @@ function completed(
     experiment: name,
     title,
     ...(answer && {
-      answer: done < total ? { text: `So far: ${continued(answer.text)}` } : answer,
+      answer: done < total ? composeAnswer(sentencesOf(answer), { isPartial: true }) : answer,
     }),
     axes,
     metrics: metrics.map((metric) => shownColumn(metric, experiment)),
     asked: askedColumns(experiment),
     engines,
     ...(notes && { notes }),
+    ...(structuredNotes && { structuredNotes }),
     ...(allWarnings.length > 0 && { warnings: allWarnings }),
     ...others,
     expectations: others.expectations.map((claim) => shownClaim(claim, experiment)),
     charts: charts.map((chart) => withShownUnits(chart, experiment)),
   };
 }
-
-/** A sentence as the continuation of another one. */
-const continued = (text: string): string => text.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase());

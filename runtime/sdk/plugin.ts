@@ -91,6 +91,7 @@ export type {
 export { defineOptimizer } from '../api/method.ts';
 export { defineMetric, type MeasuredRun, type MetricDescriptor } from '../api/metric.ts';
 export type { Grid, Network, NetworkShape } from '../api/network.ts';
+export type { Note, NoteFields } from '../api/note.ts';
 export type { Operation } from '../api/operations.ts';
 export type {
   CurvatureOracle,

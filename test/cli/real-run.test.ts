@@ -17,11 +17,14 @@ describe('the report of a real run', () => {
         return JSON.parse((await call(['report', 'real.jsonl', '--format', 'json', ...args])).stdout);
       }
       const { answer, charts } = await reportOf(realRecords({ id }), '--simulated', 'simulated.jsonl');
-      assert.deepEqual(answer, {
-        text:
+      assert.deepEqual(
+        [answer?.text, answer?.isWarning],
+        [
           'The predicted time per step is 14 % too short (3 s against 3.5 s): computation 20 % too short ' +
-          '(2 s against 2.5 s), communication 25 % too long (1 s against 800 ms).',
-      });
+            '(2 s against 2.5 s), communication 25 % too long (1 s against 800 ms).',
+          undefined,
+        ],
+      );
       assert.ok(charts[0].kind === 'line');
       assert.deepEqual(
         charts[0].series.map(({ name, points }) => `${name} ${points.at(-1)?.x}`),

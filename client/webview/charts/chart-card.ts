@@ -45,7 +45,7 @@ export function createChartCard(
     addTool,
     show(chart, report) {
       const { title } = chart;
-      const said = answerBelow(chart, report.answer?.text);
+      const said = answerBelow(chart, report.answer);
       answer.hidden = said === undefined || said === report.previousAnswer;
       answer.replaceChildren(...(said === undefined ? [] : withBoldNames(said)));
       heading.replaceChildren(labelNode(title));

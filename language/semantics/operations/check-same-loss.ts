@@ -8,6 +8,7 @@ import type { Finding } from '../../../runtime/api/issue.ts';
 import type { Column } from '../../../runtime/api/plan.ts';
 import type { Pretrain } from '../../../runtime/api/pretraining.ts';
 import { namesRead } from '../../../runtime/base/expr/walk.ts';
+import { textOfNote } from '../../../runtime/base/notes/note.ts';
 import { ownRunsOf } from '../../../runtime/workloads/tokens/own-runs.ts';
 import { planTokens } from '../../../runtime/workloads/tokens/plan-tokens.ts';
 import { wastedTokens } from '../../../runtime/workloads/tokens/token-factor.ts';
@@ -71,7 +72,7 @@ export function checkSameLoss(
     if (ownRuns && 'code' in ownRuns) return at(ownRuns, ownRuns.code === 'pretrain/law' ? law : table);
     const found = planTokens(step, { ...goal, ownRuns });
     if ('code' in found) return at(found, table);
-    const [message] = found.tokens || isSearched ? [] : found.notes;
+    const [message] = found.tokens || isSearched ? [] : found.notes.map(textOfNote);
     const hint = loss
       ? '`for N tokens` gives the loss of a run of that length'
       : 'without `at batch`, all tokens are treated as equally useful';

@@ -3,6 +3,7 @@
  * shared. `origin` is the URL of that file.
  */
 import type { RunRecord } from '../../api/run.ts';
+import { withChangedNotes } from '../notes/note.ts';
 import { pathOfUrl, withPlacePath } from '../text/place-in-message.ts';
 import { withFileAddresses } from './file-addresses.ts';
 
@@ -35,9 +36,7 @@ export function withRelativePaths(record: RunRecord, origins: readonly string[])
   if (record.type === 'failure') return { ...record, message: change(record.message), ...fault };
   const reasons = Object.entries(record.failedCalls ?? {}).map(([call, reason]) => [call, change(reason)]);
   const failed = reasons.length > 0 && { failedCalls: Object.fromEntries(reasons) };
-  return record.notes || fault || failed
-    ? { ...record, notes: record.notes?.map(change), ...fault, ...failed }
-    : record;
+  return record.notes || fault || failed ? { ...withChangedNotes(record, change), ...fault, ...failed } : record;
 }
 
 /**

@@ -3,8 +3,9 @@
  * terminal say the same.
  */
 
-import type { Cell, ExperimentReport, FoundPoint, SearchResult } from '../../api/report.ts';
+import type { Answer, Cell, ExperimentReport, FoundPoint, SearchResult } from '../../api/report.ts';
 import type { Screening } from '../../api/run.ts';
+import { composeAnswer, sentencesOf } from '../../base/notes/answer.ts';
 import { andList } from '../../base/text/and-list.ts';
 import { formatQuantity, shownUnit } from '../../base/units/format.ts';
 
@@ -28,14 +29,20 @@ export function answersOfSearches({ searches = [], axes, rows }: ExperimentRepor
   return searches.map((search) => answerOfSearch(search, axes, rows));
 }
 
-/** The sentences of a report's answer, such as warnings, without the one that states the best point of a search. */
-export function answerBesideBest(report: ExperimentReport): string {
-  const text = report.answer?.text ?? '';
-  const stated = answersOfSearches(report).find(({ best }) => text.includes(best));
-  if (!stated) return text;
-  const [before, after] = text.split(stated.best);
-  return (before.slice(0, before.lastIndexOf('. ') + 1) + after.replace(/^\./, '')).trim();
+/** The code of the sentence that states the best point of a search, or why there is none. */
+export const BEST_POINT = 'search/best';
+
+export const statesBestPoint = (answer: Answer | undefined): boolean =>
+  sentencesOf(answer).some(({ code }) => code === BEST_POINT);
+
+export function withoutBestPoint(answer: Answer | undefined): Answer | undefined {
+  if (!statesBestPoint(answer)) return answer;
+  const others = sentencesOf(answer).filter(({ code }) => code !== BEST_POINT);
+  return composeAnswer(others, { isWarning: answer?.isWarning });
 }
+
+/** The sentences of a report's answer, such as warnings, without the one that states the best point of a search. */
+export const answerBesideBest = (report: ExperimentReport): string => withoutBestPoint(report.answer)?.text ?? '';
 
 function answerOfSearch(
   { at, goals, best, mattered, nTried, nValid, nStopped, screening, atEnds = [] }: SearchResult,

@@ -77,7 +77,7 @@ function experimentOf(report: ExperimentReport, isOneOfMany: boolean): string {
   ];
   const drawings = charts.map((chart) => {
     const name = chart.title && chart.title !== title ? `<h3>${escapeMarkup(unicodeText(chart.title))}</h3>` : '';
-    const answer = answerBelow(chart, report.answer?.text);
+    const answer = answerBelow(chart, report.answer);
     const words = answer === undefined ? '' : `<p>${withNames(answer)}</p>`;
     const note = chart.kind !== 'heatmap' && chart.note !== undefined ? chart.note : undefined;
     return (

@@ -1,11 +1,14 @@
 /** Compares the curves of trainings: which reaches a level first, or ends best. All numbers come from their runs. */
+
+import type { Note } from '../../api/note.ts';
 import type { Arrival, ChartModelAxis, ChartPoint, ChartSeries, SeedMean, SeriesChartModel } from '../../api/report.ts';
+import { answerNote } from '../../base/notes/note.ts';
 import { bestUnit, formatQuantity, shownUnit } from '../../base/units/format.ts';
 import { formatPosition } from '../../base/units/format-progress.ts';
 import type { Goal } from '../drawing/metric-goal.ts';
 import { areEqual, leaders, quoted, ranked, tieWords } from './ranking.ts';
 
-/** A level that runs reach: `a loss of 0.4`. Answers that name a level of one metric say the same. */
+/** A level that runs reach: `a loss of 0.4`. */
 export const levelText = (metric: string, value: string): string =>
   `${/^[aeio]/.test(metric) ? 'an' : 'a'} ${metric} of ${value}`;
 
@@ -25,7 +28,7 @@ export function compareCurves(
   { x, y }: SeriesChartModel,
   series: readonly ChartSeries[],
   goal: Goal,
-): string | undefined {
+): Note | undefined {
   const arrived = series
     .flatMap(({ name, arrival }) => (arrival ? { name, ...arrival } : []))
     .sort((a, b) => a.mean - b.mean);
@@ -42,7 +45,11 @@ export function compareCurves(
   const average = first.ci95 || next.ci95 ? ' on average' : '';
   const isUnclear = average !== '' && next.mean - first.mean <= (first.ci95 ?? 0) + (next.ci95 ?? 0);
   const order = isUnclear || arrived.some(({ isBound }) => isBound) ? '' : ' first,';
-  return `${reaches}${order} ${when}${average}; ${quoted(next.name)} ${later}${isUnclear ? ', which is within the spread of the seeds' : ''}.`;
+  return answerNote(
+    'chart/arrival',
+    `${reaches}${order} ${when}${average}; ${quoted(next.name)} ${later}${isUnclear ? ', which is within the spread of the seeds' : ''}.`,
+    { levelOf: y.label },
+  );
 }
 
 function arrivalText({ mean, isBound }: Arrival, x: ChartModelAxis): string {
@@ -60,13 +67,19 @@ export function roundedUp(value: number): number {
 }
 
 /** `sgd ends with the lowest loss, 0.008; adam has 0.02`. */
-function bestAtEnd(y: ChartModelAxis, series: readonly ChartSeries[], goal: Goal): string | undefined {
+function bestAtEnd(y: ChartModelAxis, series: readonly ChartSeries[], goal: Goal): Note | undefined {
   const ends = series.flatMap(({ name, last }) => (last ? { name, point: pointOfMean(last) } : []));
   if (ends.length < Math.max(2, series.length)) return undefined;
   const [best, tied] = leaders(ends, goal);
   const next = tied ?? ranked(ends, goal)[1];
   const [value, other] = [best, next].map(({ point }) => formatQuantity(point.y, shownUnit(y), 3));
   if (tied)
-    return `${quoted(best.name)} and ${quoted(next.name)} ${tieWords(best.point, next.point)} in their last ${y.label}: ${value} and ${other}.`;
-  return `${quoted(best.name)} ends with the ${goal}est ${y.label}, ${value}; ${quoted(next.name)} has ${other}.`;
+    return answerNote(
+      'chart/tie',
+      `${quoted(best.name)} and ${quoted(next.name)} ${tieWords(best.point, next.point)} in their last ${y.label}: ${value} and ${other}.`,
+    );
+  return answerNote(
+    'chart/last-values',
+    `${quoted(best.name)} ends with the ${goal}est ${y.label}, ${value}; ${quoted(next.name)} has ${other}.`,
+  );
 }

@@ -1,5 +1,8 @@
 /** Says which series is best at the values of the x axis: `multitree is fastest up to 4 MiB, then nccl`. */
+
+import type { Note } from '../../api/note.ts';
 import type { ChartModelAxis, ChartSeries } from '../../api/report.ts';
+import { answerNote } from '../../base/notes/note.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { groupLabel } from '../drawing/drawn-axes.ts';
 import type { Goal } from '../drawing/metric-goal.ts';
@@ -21,7 +24,8 @@ export function bestSeries(
   x: ChartModelAxis,
   goal: Goal,
   words: string,
-): string | undefined {
+  plural = x.label ? `values of ${x.label}` : 'series',
+): Note | undefined {
   const at = new Map<number | string, Named[]>();
   for (const { name, points } of series)
     for (const point of points) at.set(point.x, [...(at.get(point.x) ?? []), { name, point }]);
@@ -34,9 +38,9 @@ export function bestSeries(
   const scores = series.map(({ name }) => ({ name, nWins: winsOf(name, contests) })).sort((a, b) => b.nWins - a.nWins);
   const { name, nWins } = scores[0] ?? { name: '', nWins: 0 };
   if (nWins === 0) return undefined;
-  if (at.size === 1) return `${quoted(name)} ${words}.`;
+  if (at.size === 1) return answerNote('chart/best', `${quoted(name)} ${words}.`);
   const preposition = x.label ? 'at' : 'in';
-  if (nWins === at.size) return `${quoted(name)} ${words} ${preposition} every ${x.label || 'series'}.`;
+  if (nWins === at.size) return winsNote(`${quoted(name)} ${words} ${preposition} every ${x.label || 'series'}.`, x);
   const ranges =
     isOrdered &&
     inRanges(
@@ -44,16 +48,23 @@ export function bestSeries(
       x,
       words,
     );
-  if (ranges) return ranges;
+  if (ranges) return answerNote('chart/ranges', ranges);
   const named = contests.length === at.size && !isOrdered && byName(contests, x, words);
-  if (named) return named;
-  const values = `${contests.length < at.size ? 'compared ' : ''}${x.label ? `values of ${x.label}` : 'series'}`;
+  if (named) return winsNote(named, x);
+  const values = `${contests.length < at.size ? 'compared ' : ''}${plural}`;
   const head = `${quoted(name)} ${words} ${preposition} ${nWins} of ${contests.length} ${values}`;
   const nTies = contests.filter((contest) => contest.leaders.includes(name)).length - nWins;
   const tied = nTies > 0 ? `, and is tied ${preposition} ${nTies}` : '';
   const [, next] = scores;
-  return `${head}${tied}${next.nWins > 0 ? `; ${quoted(next.name)} wins ${preposition} ${next.nWins}` : ''}.`;
+  return winsNote(
+    `${head}${tied}${next.nWins > 0 ? `; ${quoted(next.name)} wins ${preposition} ${next.nWins}` : ''}.`,
+    x,
+  );
 }
+
+/** A sentence that counts the wins over an axis. */
+export const winsNote = (text: string, { label }: ChartModelAxis): Note =>
+  answerNote('chart/wins', text, { axis: label });
 
 /** `a is fastest at alg = ring; b at alg = tree`, if the axis has only a few labels. */
 function byName(contests: readonly Contest[], { label }: ChartModelAxis, words: string): string | undefined {

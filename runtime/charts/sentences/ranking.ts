@@ -35,9 +35,10 @@ export function leaders(all: readonly Named[], goal: Goal): readonly Named[] {
   return sorted.filter(({ point }) => areTied(point, sorted[0].point));
 }
 
+export const isDuration = ({ label, unit }: ChartModelAxis): boolean => unit === 's' && /time|clock/i.test(label);
+
 /** `is fastest`, `has the lowest loss`. */
-export function bestWords({ label, unit }: ChartModelAxis, goal: Goal): string {
-  return goal === 'low' && unit === 's' && /time|clock/i.test(label) ? 'is fastest' : `has the ${goal}est ${label}`;
-}
+export const bestWords = (axis: ChartModelAxis, goal: Goal): string =>
+  goal === 'low' && isDuration(axis) ? 'is fastest' : `has the ${goal}est ${axis.label}`;
 
 export const quoted = (name: string): string => `\`${unicodeText(name)}\``;

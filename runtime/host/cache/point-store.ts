@@ -119,7 +119,7 @@ const lacksCourse = (known: PointResult, spec: RunSpec): boolean =>
 
 function lacksWeights(known: PointResult, spec: RunSpec): boolean {
   const files = known.ok && known.isVolatile ? modelsOf(spec).map(({ uri }) => fileURLToPath(uri)) : [];
-  return known.ok && files.length > 0 && !hasSavedWeights(known.notes, files);
+  return known.ok && files.length > 0 && !hasSavedWeights(known, files);
 }
 
 /** Whether a finished run is known to have stayed below a limit. */

@@ -1,12 +1,15 @@
 /** Runs the collectives that are parts of a step or a training: with its `routes` line, and collecting what they assumed. */
+
+import type { NoteOrText } from '../../api/note.ts';
 import type { AllReduceSpec, RunSpec } from '../../api/run.ts';
+import { withNotes } from '../../base/notes/note.ts';
 import type { PointResult } from '../point-result.ts';
 
 type Runner = (spec: AllReduceSpec) => PointResult;
 
 /** The result of `runWhole`, with the note on routes of its first collective that has one. */
 export function withParts({ routes }: RunSpec, run: Runner, runWhole: (runPart: Runner) => PointResult): PointResult {
-  let note: string | undefined;
+  let note: NoteOrText | undefined;
   const result = runWhole((part) => {
     const found = run(routes ? { ...part, routes, isPart: true } : { ...part, isPart: true });
     if (found.ok) note ??= found.routes;
@@ -18,6 +21,6 @@ export function withParts({ routes }: RunSpec, run: Runner, runWhole: (runPart: 
 /** Puts the note on routes after the other notes. */
 export function withRouteNote(result: PointResult): PointResult {
   if (!result.ok || !result.routes) return result;
-  const { routes, notes = [], ...rest } = result;
-  return { ...rest, notes: [...notes, routes] };
+  const { routes, ...rest } = result;
+  return withNotes(rest, [routes]);
 }

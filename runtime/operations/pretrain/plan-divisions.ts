@@ -124,7 +124,7 @@ export function planDivisions(
     };
   });
   const fastest = worth[0].step;
-  const note = trustInSteps(catalog, spec, fastest, runAllReduce);
+  const note = trustInSteps(catalog, spec, fastest, runAllReduce).text;
   return { ok: true, value: { plans, ...counts, nSlower: nBounded, note, fastest } };
 }
 

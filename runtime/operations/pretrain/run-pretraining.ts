@@ -4,8 +4,10 @@
  */
 
 import type { Catalog } from '../../api/descriptor.ts';
+import type { Note } from '../../api/note.ts';
 import type { PRETRAIN_METRICS, PretrainSpec } from '../../api/pretraining.ts';
 import type { AllReduceSpec, Metrics } from '../../api/run.ts';
+import { noteFields, warningNote } from '../../base/notes/note.ts';
 import { meanOverSpans } from '../../workloads/language-model/attention-span.ts';
 import { countWeights } from '../../workloads/language-model/count-weights.ts';
 import { type Correction, delayed, slowed } from '../../workloads/pretraining/correction.ts';
@@ -36,7 +38,7 @@ export function runPretraining(
   return {
     ok: true,
     metrics,
-    notes: [trustInSteps(catalog, spec, prepared.value, runAllReduce), ...training.value.notes],
+    ...noteFields([trustInSteps(catalog, spec, prepared.value, runAllReduce), ...training.value.notes]),
     kept: {
       batch: { sequences: sites * division.batch, sequenceLength: model.context },
       ...(spec.course && { pipeline: pipelineCourse(simulated.value) }),
@@ -53,10 +55,12 @@ export function trustInSteps(
   spec: PretrainSpec,
   step: DividedStep,
   runAllReduce: (spec: AllReduceSpec) => PointResult,
-): string {
+): Note {
   const corrected = correctionNote(catalog, spec, runAllReduce);
-  if (corrected !== undefined) return corrected;
-  return `${spec.tokens === null && spec.untilLoss === undefined ? 'step times' : 'training time and cost'}: ${errorNote(step)}`;
+  if (corrected !== undefined) return warningNote('plan/calibrated', corrected);
+  const subject = spec.tokens === null && spec.untilLoss === undefined ? 'step times' : 'training time and cost';
+  const note = errorNote(step);
+  return { ...note, text: `${subject}: ${note.text}` };
 }
 
 /** `times` are those of one site. */

@@ -6,6 +6,7 @@ import type { Catalog } from '../../api/descriptor.ts';
 import type { PretrainSpec } from '../../api/pretraining.ts';
 import type { AllReduceSpec, Metrics } from '../../api/run.ts';
 import { exactly, type Ranged } from '../../api/scaling.ts';
+import { descriptionNote } from '../../base/notes/note.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { countWeights } from '../../workloads/language-model/count-weights.ts';
 import type { DividedStep } from '../../workloads/pretraining/divided-step.ts';
@@ -58,7 +59,11 @@ export function prepareTraining(
   if (!sent.ok) return sent;
   const siteTime = sent.metrics.time ?? 0;
   const { period } = step.optimizer;
-  const note = `the all-reduce among ${step.sites} sites takes ${formatQuantity(siteTime, 's')}, after every ${period > 1 ? `${period} steps` : 'step'}`;
+  const note = descriptionNote(
+    'plan/sites',
+    `the all-reduce among ${step.sites} sites takes ${formatQuantity(siteTime, 's')}, after every ${period > 1 ? `${period} steps` : 'step'}`,
+    { sites: step.sites, time: siteTime, period },
+  );
   return { ok: true, value: { ...found, notes: [note, ...found.notes], asked: spec, siteTime } };
 }
 

@@ -11,6 +11,7 @@ import { usesTorch } from '../../api/torch.ts';
 import type { LinkUsage } from '../../api/traffic.ts';
 import { asBoolean, EMPTY_SCOPE, EvaluationError, evaluate } from '../../base/expr/evaluate.ts';
 import { namesIn } from '../../base/expr/walk.ts';
+import { givenNotes, noteFields } from '../../base/notes/note.ts';
 import { currentMonitor, withMonitor } from '../../bodies/watch/monitor.ts';
 import type { Tracer } from '../../training/clock/ledger.ts';
 import type { MeasureOptions } from '../../training/loop/measure-training.ts';
@@ -20,7 +21,6 @@ import { describeData } from '../../training/methods/data/describe-samples.ts';
 import type { SharesGradients } from '../../training/methods/expected-gradients.ts';
 import { describePlacement } from '../../training/methods/placement.ts';
 import { notesOnLateFaults } from '../late-faults.ts';
-import { NOT_COUNTED } from '../network/link-traffic.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import { createPruner } from './create-pruner.ts';
 import { busiestLinkOf, bytesOnLinks, noteOnOverload } from './link-usage.ts';
@@ -109,22 +109,21 @@ export function runTraining(
   const first = attempt(tracer);
   const { traffic, trained } = 'needsRepeat' in first.trained ? attempt(tracer) : first;
   if ('failure' in trained) return { ok: false, failure: trained.failure };
-  const { metrics, divergence, isNotFinite, linkUsage, notes: ofMeasures = [], ...kept } = trained;
+  const { metrics, divergence, isNotFinite, linkUsage, notes: texts, structuredNotes, ...kept } = trained;
   const misjudged = checkAssumedSteps(prepared.value.assumedSteps, spec, metrics);
   if (misjudged) return failed(misjudged);
   const { history } = traffic;
   const busiestLink = linkUsage && history && busiestLinkOf(history, linkUsage);
   if (linkUsage && history) tracer?.onLinkUsage?.(linkUsage, history);
   const chosen = [...traffic.chosen];
-  const ofData = describeData(parts.problem).map((taken) => `data: ${taken}`);
   const notes = [
     ...(busiestLink?.isOverloaded ? [noteOnOverload(busiestLink)] : []),
     ...(divergence ? [divergence] : []),
-    ...ofMeasures,
+    ...givenNotes({ notes: texts, structuredNotes }),
     ...(spec.optimizer.body && network && network.shape.nRanks > 1 && metrics.bytesSent === 0 && metrics.steps
       ? [NO_MESSAGES]
       : []),
-    ...ofData,
+    ...describeData(parts.problem),
     ...describePlacement(parts),
     ...notesOnComputation(spec, parts, metrics),
     ...prepared.value.notes,
@@ -132,7 +131,7 @@ export function runTraining(
     ...traffic.notes,
     ...(site.value ? [site.value.note] : []),
   ];
-  const hasLinkBytes = countsLinkBytes(spec) && !notes.some((note) => note.startsWith(NOT_COUNTED));
+  const hasLinkBytes = countsLinkBytes(spec) && !traffic.hasUncountedBytes?.();
   return {
     ok: true,
     metrics,
@@ -140,7 +139,7 @@ export function runTraining(
     kept: busiestLink ? { ...kept, busiestLink } : kept,
     ...(usesTorch(spec.problem) && isVolatile(parts) && { isVolatile: true }),
     ...(chosen.length > 0 && { chosen: chosen.join(', ') }),
-    ...(notes.length > 0 && { notes }),
+    ...noteFields(notes),
   };
 }
 

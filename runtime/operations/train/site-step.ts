@@ -4,6 +4,7 @@
  */
 import type { BoundKind, Catalog } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
+import type { Note } from '../../api/note.ts';
 import type { PretrainSpec } from '../../api/pretraining.ts';
 import type { AllReduceSpec, TrainSpec } from '../../api/run.ts';
 import type { SiteStep, WorkersDescriptor } from '../../api/team.ts';
@@ -20,7 +21,7 @@ const MOST_KEPT = 1000;
 export interface SimulatedSite {
   readonly step: SiteStep;
   /** A sentence that says how accurate the simulated step is. */
-  readonly note: string;
+  readonly note: Note;
 }
 
 export type SiteSteps = (

@@ -9,6 +9,8 @@ import type { Catalog } from '../../api/descriptor.ts';
 import type { BodyFault, TrainSpec } from '../../api/run.ts';
 import type { KeptOfRun, TrainingResult } from '../../api/training.ts';
 import { BodyError } from '../../base/compiler/interpreter.ts';
+import { withNotes } from '../../base/notes/note.ts';
+import { readPlainNote } from '../../base/notes/read-plain-text.ts';
 import { TooFewSendersError } from '../../bodies/methods/words/combine-senders.ts';
 import { describeFault } from '../../bodies/watch/describe-fault.ts';
 import { bodiesIn, measureNames } from '../../bodies/watch/measures-in.ts';
@@ -61,7 +63,8 @@ export function trainBodies(
     };
     const train = () => monitorTraining(parts, end, { ...given, onStart, onEnd }, { names, follower: observer });
     const result = isOnDevice ? runOnDevice(catalog, isRepeat ? undefined : spec.id, train) : train();
-    return saved ? { ...result, notes: [...(result.notes ?? []), saved] } : result;
+    // The plugin interface defines this text as `SAVED_WEIGHTS` and a path.
+    return saved ? withNotes(result, [readPlainNote(saved)]) : result;
   }
 
   /** Follows the steps from `from`, and ends before step `to`. */

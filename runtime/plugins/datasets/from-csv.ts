@@ -86,6 +86,10 @@ with gzip, bzip2, Zstandard or ZIP, and may be up to 64 MiB. Hover and results s
   },
   forRegression: (values) => ({ ...values, labels: values.labels ?? 'real' }),
   shape: (values) => splitOf(values).shape,
+  altersData(values) {
+    const { nFilled, notes } = samplesIn(values);
+    return nFilled > 0 || notes.length > 0;
+  },
   describe(values) {
     const { shape } = splitOf(values);
     const { all, label, nFilled, notes } = samplesIn(values);

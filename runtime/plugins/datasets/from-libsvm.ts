@@ -64,6 +64,7 @@ only the nonzero features. Other problems build a dense matrix of at most 2 GB.
   calledElsewhere: ['libsvm', 'svmlight', 'loadsvmlightfile'],
   check: checkFiles,
   shape: (values) => samplesOf(values).shape,
+  altersData: () => false,
   describe(values) {
     const { shape, split, classes } = samplesOf(values);
     const percent = Number(((100 * shape.nStored) / shape.nFeatures).toPrecision(2));

@@ -79,13 +79,13 @@ train network([
     return [{ code: 'dataset/format', message, param: 'context' }];
   },
   shape: shapeOf,
+  altersData: ({ file, column, alphabet }) => countReplaced(textIn(file, column).characters, alphabet) > 0,
   describe(values) {
     const { file, context, alphabet, column } = values;
     const { text, characters } = textIn(file, column);
     const { nTrain, nPieces } = piecesOf(text, context);
-    const nOthers = characters.filter((one) => !ASCII.includes(one) && one !== '\t' && one !== '\r').length;
-    const remarks =
-      alphabet === 'ascii' && nOthers > 0 ? [`${nOthers} different characters outside of ASCII count as \`?\``] : [];
+    const nOthers = countReplaced(characters, alphabet);
+    const remarks = nOthers > 0 ? [`${nOthers} different characters outside of ASCII count as \`?\``] : [];
     return describeSamples(shapeOf(values), nPieces - nTrain, {
       unit: 'characters',
       from: column ? [column] : [],
@@ -168,3 +168,7 @@ function read(file: string, column: string): ReadText {
   for (let code = 0; code < CODES; code++) if (isFound[code]) characters.push(String.fromCharCode(code));
   return { file, column, text, characters, numbers: {} };
 }
+
+/** The number of different characters that the alphabet lacks. */
+const countReplaced = (characters: readonly string[], alphabet: string): number =>
+  alphabet === 'ascii' ? characters.filter((one) => !ASCII.includes(one) && one !== '\t' && one !== '\r').length : 0;

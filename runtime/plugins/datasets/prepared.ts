@@ -91,6 +91,7 @@ classes are renumbered from 0. Test samples are prepared in the same way; all te
   },
   shape: shapeOfChoice,
   forRegression: (values) => (values.classes.length > 0 ? values : { ...values, data: regressionData(values.data) }),
+  altersData: () => true,
   describe(values) {
     const { descriptor, values: own } = values.data;
     const taken = descriptor.describe?.(own);

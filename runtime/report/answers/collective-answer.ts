@@ -1,5 +1,7 @@
 /** The answer of a collective or of a step of a workload, for experiments whose chart has no sentence. */
-import type { Answer } from '../../api/report.ts';
+
+import type { Note } from '../../api/note.ts';
+import { answerNote } from '../../base/notes/note.ts';
 import { type FinishedPoint, labelsOf, meanOf, ranked } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { quoted, rounded } from './words.ts';
@@ -33,15 +35,16 @@ export function timeAnswer(
   { metric, takes, details }: Timed,
   results: Results,
   points: readonly FinishedPoint[],
-): Answer | undefined {
+): Note | undefined {
   const times = ranked(points, (point) => meanOf(point, metric));
   if (times.length === 0) return undefined;
   const [first, last] = [times[0], times[times.length - 1]];
   const [shortest, longest] = [first, last].map(({ value }) => rounded(value, 's'));
+  const data = { shortest: first.value, longest: last.value };
   if (shortest !== longest) {
     const [fast, slow] = labelsOf([first, last], results).map(quoted);
-    return { text: `${takes} from ${shortest} with ${fast} to ${longest} with ${slow}.` };
+    return answerNote('time/result', `${takes} from ${shortest} with ${fast} to ${longest} with ${slow}.`, data);
   }
-  if (times.length > 1) return { text: `${takes} ${shortest} at all ${times.length} points.` };
-  return { text: `${takes} ${shortest}${details(first)}.` };
+  if (times.length > 1) return answerNote('time/result', `${takes} ${shortest} at all ${times.length} points.`, data);
+  return answerNote('time/result', `${takes} ${shortest}${details(first)}.`, data);
 }

@@ -1,13 +1,16 @@
 /** The sentence of a first chart that draws one column over a numeric axis, of which the last metrics of a run say nothing. */
+
+import type { Note } from '../../api/note.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { ChartModel, ChartPoint } from '../../api/report.ts';
+import { answerNote } from '../../base/notes/note.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { groupLabel } from '../../charts/drawing/drawn-axes.ts';
 import { areTied } from '../../charts/sentences/ranking.ts';
 import { rounded } from './words.ts';
 
 /** `undefined` unless the line is monotonic, and its ends differ clearly. */
-export function columnTrend(chart: ChartModel | undefined, { axes, columns }: Experiment): string | undefined {
+export function columnTrend(chart: ChartModel | undefined, { axes, columns }: Experiment): Note | undefined {
   if (chart?.kind !== 'line' || chart.facets || chart.hasBounds || chart.unreached?.length) return undefined;
   const { x, y } = chart;
   const isOverAxis = axes.some((group) => group.axes.some(({ name }) => name === x.label));
@@ -22,5 +25,9 @@ export function columnTrend(chart: ChartModel | undefined, { axes, columns }: Ex
   const text = (point: ChartPoint): string =>
     `${rounded(point.y, shownUnit(y))} at ${x.label} = ${groupLabel(point.x, shownUnit(x))}`;
   const end = points.find((point) => point.y === last.y) ?? last;
-  return `The ${y.label} ${sign > 0 ? 'rises' : 'falls'} from ${text(first)} to ${text(end)}${end === last ? '' : ' and above'}.`;
+  return answerNote(
+    'chart/trend',
+    `The ${y.label} ${sign > 0 ? 'rises' : 'falls'} from ${text(first)} to ${text(end)}${end === last ? '' : ' and above'}.`,
+    { quantity: y.label, from: first.y, to: end.y },
+  );
 }

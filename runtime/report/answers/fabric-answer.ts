@@ -1,7 +1,10 @@
 /** The sentences of an answer that say what hash collisions and other jobs cost. */
 import { SLOWDOWN_METRIC } from '../../api/metrics.ts';
+import type { Note } from '../../api/note.ts';
 import type { Answer } from '../../api/report.ts';
 import type { SummaryRecord } from '../../api/run.ts';
+import { withSentences } from '../../base/notes/answer.ts';
+import { descriptionNote, warningNote } from '../../base/notes/note.ts';
 import { type FinishedPoint, labelsOf, meanOf, ranked } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { quoted } from './words.ts';
@@ -15,9 +18,7 @@ export function withFabric(
   results: Results,
   points: readonly FinishedPoint[],
 ): Answer | undefined {
-  const sentences = [collisionsIn(results, points), neighborsIn(results, points)].filter((one) => one !== undefined);
-  if (sentences.length === 0) return answer;
-  return { ...answer, text: [...(answer ? [answer.text] : []), ...sentences].join(' ') };
+  return withSentences(answer, [collisionsIn(results, points), neighborsIn(results, points)]);
 }
 
 const factor = (value: number): string => value.toFixed(value < 1.5 ? 2 : 1);
@@ -31,7 +32,7 @@ export function withPoint(point: FinishedPoint, results: Results, points: readon
 }
 
 /** Of the point where they cost most, in its median run. */
-function collisionsIn(results: Results, points: readonly FinishedPoint[]): string | undefined {
+function collisionsIn(results: Results, points: readonly FinishedPoint[]): Note | undefined {
   const byCost = ({ runs }: FinishedPoint) =>
     runs.toSorted((a, b) => Number(a.metrics.time) - Number(b.metrics.time) || a.repeat - b.repeat);
   const medianOf = (point: FinishedPoint) => byCost(point)[point.runs.length >> 1];
@@ -46,16 +47,31 @@ function collisionsIn(results: Results, points: readonly FinishedPoint[]): strin
   const [at, nSeeds, worst] = [withPoint(point, results, points), point.runs.length, costOf(byCost(point).at(-1)!)];
   if (cost !== undefined && worst < NOTICEABLE) {
     return nSeeds > 1
-      ? `Hash collisions cost nothing in ${nSeeds} seeds.`
-      : 'Hash collisions cost nothing with this seed; add `repeat 20` to try other hashes.';
+      ? descriptionNote('fabric/no-collisions', `Hash collisions cost nothing in ${nSeeds} seeds.`, { nSeeds })
+      : warningNote(
+          'fabric/no-collisions',
+          'Hash collisions cost nothing with this seed; add `repeat 20` to try other hashes.',
+          { nSeeds },
+        );
   }
   if (cost !== undefined && cost < NOTICEABLE)
-    return `Collisions cost nothing in most seeds, but up to a factor of ${factor(worst)}${at}.`;
+    return warningNote(
+      'fabric/collisions',
+      `Collisions cost nothing in most seeds, but up to a factor of ${factor(worst)}${at}.`,
+      { cost, worst },
+    );
   const seed = nSeeds > 1 ? `at seed ${results.seed + repeat}, ` : '';
   const where = `${seed}${WORDS[nFlows - 2] ?? nFlows} flows share ${from} → ${to}${whenShared(nFlows, nPerStep)}`;
-  if (cost === undefined) return nFlows > 1 ? `On the busiest link${at}, ${where}.` : undefined;
+  if (cost === undefined)
+    return nFlows > 1
+      ? warningNote('fabric/shared-link', `On the busiest link${at}, ${where}.`, { nFlows })
+      : undefined;
   const tail = nSeeds > 1 ? ` (median of ${nSeeds} seeds, worst ${factor(worst)})` : ' (one seed)';
-  return `Collisions cost a factor of ${factor(cost)}${at}${tail}${nFlows > 1 ? `; ${where}` : ''}.`;
+  return warningNote(
+    'fabric/collisions',
+    `Collisions cost a factor of ${factor(cost)}${at}${tail}${nFlows > 1 ? `; ${where}` : ''}.`,
+    { cost, worst },
+  );
 }
 
 function whenShared(nFlows: number, nPerStep: number | undefined): string {
@@ -64,13 +80,17 @@ function whenShared(nFlows: number, nPerStep: number | undefined): string {
   return nPerStep === 1 ? ', each in another step' : `, at most ${WORDS[nPerStep - 2] ?? nPerStep} in the same step`;
 }
 
-function neighborsIn(results: Results, points: readonly FinishedPoint[]): string | undefined {
+function neighborsIn(results: Results, points: readonly FinishedPoint[]): Note | undefined {
   const [point] = ranked(points, (one) => meanOf(one, SLOWDOWN_METRIC.name), 'high');
   if (!point) return undefined;
   const slowdowns = point.runs.map(({ metrics }) => metrics[SLOWDOWN_METRIC.name] ?? 1);
   const worst = slowdowns.reduce((a, b) => Math.max(a, b));
-  if (worst < NOTICEABLE) return 'Other jobs do not slow it down.';
+  if (worst < NOTICEABLE) return descriptionNote('fabric/no-slowdown', 'Other jobs do not slow it down.');
   const differ = factor(worst) !== factor(point.value);
   const tail = differ ? ` (mean of ${slowdowns.length} seeds, worst ${factor(worst)})` : '';
-  return `Other jobs slow it down by a factor of ${factor(point.value)}${withPoint(point, results, points)}${tail}.`;
+  return warningNote(
+    'fabric/slowdown',
+    `Other jobs slow it down by a factor of ${factor(point.value)}${withPoint(point, results, points)}${tail}.`,
+    { slowdown: point.value, worst },
+  );
 }

@@ -2,6 +2,8 @@
 import type { Experiment } from '../../api/plan.ts';
 import type { Answer } from '../../api/report.ts';
 import type { FailureRecord, SummaryRecord } from '../../api/run.ts';
+import { composeAnswer, sentencesOf, withSentences } from '../../base/notes/answer.ts';
+import { answerNote, warningNote } from '../../base/notes/note.ts';
 import type { Results } from '../results.ts';
 import { quoted } from './words.ts';
 
@@ -24,10 +26,12 @@ export function withIdenticalPoints(
   const names = identical.flat().map(quoted).join(' and ');
   const hasCurves = runs.some((run) => run.type === 'summary' && (run.course ?? run.trace));
   const sentence = `The points along ${names} are identical in every metric${hasCurves ? ' and curve' : ''}.`;
-  if (!answer) return { text: sentence };
-  if (identical.length < varied.length) return { ...answer, text: `${answer.text} ${sentence}` };
+  const code = 'sweep/identical';
+  if (!answer) return composeAnswer([answerNote(code, sentence)]);
+  if (identical.length < varied.length) return withSentences(answer, [warningNote(code, sentence)]);
   // Claims can state that results are equal on purpose.
-  return { ...answer, text: `${sentence} ${answer.text}`, ...(claims.length === 0 && { isWarning: true }) };
+  const isWarning = answer.isWarning || claims.length === 0;
+  return composeAnswer([answerNote(code, sentence), ...sentencesOf(answer)], { isWarning });
 }
 
 /** Compares the runs that have the same seed and the same values of all other axes. */

@@ -1,6 +1,8 @@
 /** The sentence of a training's answer that names its busiest link, or warns that a link was overloaded. */
 import type { Answer, ExperimentReport } from '../../api/report.ts';
 import type { RunRecord, SummaryRecord } from '../../api/run.ts';
+import { composeAnswer, sentencesOf, withSentences } from '../../base/notes/answer.ts';
+import { descriptionNote, warningNote } from '../../base/notes/note.ts';
 import { formatNumber } from '../../base/units/format.ts';
 import type { FinishedPoint } from '../finished-points.ts';
 import type { Results } from '../results.ts';
@@ -24,7 +26,7 @@ export function withBusiestLink(
   const where = `${withPoint(point, results, points)}${seed}`;
   if (isOverloaded) return withWarning(answer, name, where);
   const sentence = `The busiest link is ${name}, busy for ${formatNumber(100 * utilization, 3)} % of the time${where}.`;
-  return { ...answer, text: answer ? `${answer.text} ${sentence}` : sentence };
+  return withSentences(answer, [descriptionNote('link/busiest', sentence, { link: name, utilization })]);
 }
 
 /** For a search, whose answer is about its best trial and not about links. */
@@ -35,7 +37,7 @@ export function withOverloadWarning(report: ExperimentReport, records: readonly 
   return link ? { ...report, answer: withWarning(report.answer, link.name, ' of some trials') } : report;
 }
 
-function withWarning(answer: Answer | undefined, link: string, where: string): Answer {
+function withWarning(answer: Answer | undefined, link: string, where: string): Answer | undefined {
   const warning = `Warning: the times${where} are impossible, because ${link} has carried more than its bandwidth allows.`;
-  return { ...answer, text: answer ? `${warning} ${answer.text}` : warning };
+  return composeAnswer([warningNote('link/overloaded', warning, { link }), ...sentencesOf(answer)], answer);
 }

@@ -1,7 +1,10 @@
 /** The answer of `pretrain`: whether a plan fits, its days and its price; of several plans, the best and its lead. */
+
+import type { Note } from '../../api/note.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { Answer } from '../../api/report.ts';
-import { EXTRAPOLATED } from '../../api/scaling.ts';
+import { composeAnswer } from '../../base/notes/answer.ts';
+import { answerNote, descriptionNote, notesOf, warningNote } from '../../base/notes/note.ts';
 import { shortLabels } from '../../charts/drawing/short-labels.ts';
 import { type FinishedPoint, labelsOf, meanOf, namingAxes, type RankedPoint } from '../finished-points.ts';
 import { fitAt, neededMemory, type RankedPlans, rankedPlans } from '../ranked-plans.ts';
@@ -17,56 +20,65 @@ export function planAnswer(
   const [best, next] = plans;
   if (!best) return undefined;
   const fit = fitAt(best);
-  const warning = fit !== undefined && fit !== 'fits' && { isWarning: true as const };
+  const state = { isWarning: fit !== undefined && fit !== 'fits' };
   if (results.grid.nPoints === 1 && !experiment.search) {
     const verdict = { fits: 'Fits:', tight: 'Fits tightly:', 'does not fit': 'Does not fit:', none: 'Needs' };
     const head = fit === 'tight' && isAboveCapacity(best) ? 'May not fit:' : verdict[fit ?? 'none'];
-    return { text: `${head} ${memoryOf(best)}; ${effortOf(best, true)}.${batchOf(best, plans)}`, ...warning };
+    const text = `${head} ${memoryOf(best)}; ${effortOf(best, true)}.`;
+    return composeAnswer([answerNote('plan/result', text, fit && { fit }), batchOf(best, plans)], state);
   }
-  const [name] = labelsOf(next ? [best, next] : [best], results).map(quoted);
+  const [name] = labelsOf(next ? [best, next] : [best], results);
   // Only what differs from the best plan.
   const other =
     next && quoted(shortLabels([best, next].map(({ point }) => results.describePoint(point, namingAxes(results))))[1]);
   // A search leaves out most points on purpose.
-  const leftOut = experiment.search ? '' : leftOutOf(results, points, { plans, by });
+  const leftOut = experiment.search ? undefined : leftOutOf(results, points, { plans, by });
   if (fit === 'does not fit') {
     const least = plans.reduce((a, b) => (neededMemory(b) < neededMemory(a) ? b : a));
     const [label] = labelsOf([least], results).map(quoted);
-    return {
-      text: `None of ${plans.length} plans fits; ${label} needs least, ${memoryOf(least)}.${leftOut}${batchOf(least, plans)}`,
-      ...warning,
-    };
+    const text = `None of ${plans.length} plans fits; ${label} needs least, ${memoryOf(least)}.`;
+    return composeAnswer([answerNote('plan/none-fits', text), leftOut, batchOf(least, plans)], state);
   }
   const nOut = plans.filter((plan) => fitAt(plan) === 'does not fit').length;
   const lead =
     next && fitAt(next) !== 'does not fit' ? `; ${other} ${behind(best, next, by)}${doubtsAbout(best, next, by)}` : '';
-  const out = nOut > 0 ? ` ${nOut} of ${plans.length} ${nOut === 1 ? 'does' : 'do'} not fit.` : '';
+  const out =
+    nOut > 0 &&
+    warningNote('plan/too-large', `${nOut} of ${plans.length} ${nOut === 1 ? 'does' : 'do'} not fit.`, { count: nOut });
   const memory = `${memoryOf(best)}${fit !== 'tight' ? '' : isAboveCapacity(best) ? ' (may not fit)' : ' (tight)'}`;
-  const is = experiment.search ? 'is best' : next || leftOut === '' ? 'is fastest' : 'is the only point with a result';
-  return {
-    text: `${name} ${is}: ${effortOf(best, false)}, ${memory}${lead}.${out}${leftOut}${batchOf(best, plans)}`,
-    ...warning,
-  };
+  const isFastest = !experiment.search && (next !== undefined || !leftOut);
+  const is = isFastest ? 'is fastest' : experiment.search ? 'is best' : 'is the only point with a result';
+  const text = `${quoted(name)} ${is}: ${effortOf(best, false)}, ${memory}${lead}.`;
+  const data = { winner: name, ...(isFastest && { quantity: by.label }) };
+  return composeAnswer([answerNote('plan/best', text, data), out, leftOut, batchOf(best, plans)], state);
 }
 
 const isAboveCapacity = (point: FinishedPoint): boolean =>
   neededMemory(point) > (meanOf(point, 'gpuMemory') ?? Number.POSITIVE_INFINITY);
 
-/** The sentence about points that take no part in the comparison; empty if there are none. */
-function leftOutOf({ grid, finished }: Results, points: readonly FinishedPoint[], { plans, by }: RankedPlans): string {
+/** The sentence about points that take no part in the comparison. */
+function leftOutOf(
+  { grid, finished }: Results,
+  points: readonly FinishedPoint[],
+  { plans, by }: RankedPlans,
+): Note | undefined {
   const succeeded = new Set(points.map(({ point }) => point));
   const failures = finished.filter((run) => run?.type === 'failure').filter(({ point }) => !succeeded.has(point));
   const failed = new Set(failures.map(({ point }) => point));
   const isOutOfMemory = failures.every(({ code }) => code === 'pretrain/memory');
   const nEmpty = points.length - plans.length;
   const n = nEmpty + failed.size;
-  if (n === 0) return '';
+  if (n === 0) return undefined;
   const causes = [
     { count: nEmpty, what: `${nEmpty === 1 ? 'has' : 'have'} no value for ${quoted(by.label)}` },
     { count: failed.size, what: isOutOfMemory ? `${failed.size === 1 ? 'does' : 'do'} not fit in memory` : 'failed' },
   ].filter(({ count }) => count > 0);
   const why = causes.map(({ count, what }) => `${causes.length > 1 ? count : n === 1 ? 'it' : 'they'} ${what}`);
-  return ` ${n} of ${counted(grid.nPoints, 'point')} ${n === 1 ? 'is' : 'are'} left out: ${why.join(' and ')}.`;
+  return warningNote(
+    'plan/left-out',
+    `${n} of ${counted(grid.nPoints, 'point')} ${n === 1 ? 'is' : 'are'} left out: ${why.join(' and ')}.`,
+    { count: n },
+  );
 }
 
 /** Says if the lead of the best plan is smaller than the uncertainty of either, or rests on an extrapolated scaling law. */
@@ -89,15 +101,19 @@ function doubtsAbout(best: RankedPoint, next: RankedPoint, { label }: RankedPlan
 /** Whether the plans need different numbers of tokens, according to a scaling law beyond its measurements. */
 const isExtrapolated = (a: FinishedPoint, b: FinishedPoint): boolean =>
   meanOf(a, 'tokenFactor') !== meanOf(b, 'tokenFactor') &&
-  [a, b].some(({ runs: [{ notes = [] }] }) => notes.some((note) => note.includes(EXTRAPOLATED)));
+  [a, b].some(({ runs }) => notesOf(runs[0]).some(({ code }) => code === 'plan/extrapolated'));
 
 /** Memory and time depend on these two numbers, which often are defaults. Records up to version 0.4.0 lack them. */
-function batchOf(plan: FinishedPoint, all: readonly FinishedPoint[]): string {
+function batchOf(plan: FinishedPoint, all: readonly FinishedPoint[]): Note | undefined {
   const describe = ({ runs: [{ batch }] }: FinishedPoint) =>
     batch && `${counted(batch.sequences, 'sequence')} of ${counted(batch.sequenceLength, 'token')}`;
   const own = describe(plan);
-  if (own === undefined) return '';
-  return ` ${all.every((other) => describe(other) === own) ? 'The' : 'Its'} global batch is ${own}.`;
+  if (own === undefined) return undefined;
+  return descriptionNote(
+    'plan/batch',
+    `${all.every((other) => describe(other) === own) ? 'The' : 'Its'} global batch is ${own}.`,
+    plan.runs[0].batch,
+  );
 }
 
 /** `70.9 of 85 GB per GPU`, and the host memory of a plan that offloads. */

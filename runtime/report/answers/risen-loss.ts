@@ -1,6 +1,8 @@
 /** Says when the loss of a training has risen, and from where. It needs the history or the trace of the run. */
 import { mean } from 'simple-statistics';
+import type { Note } from '../../api/note.ts';
 import type { SummaryRecord } from '../../api/run.ts';
+import { answerNote, warningNote } from '../../base/notes/note.ts';
 import { withCommas } from '../../base/units/format.ts';
 import { type FinishedPoint, labelsOf } from '../finished-points.ts';
 import type { Results } from '../results.ts';
@@ -52,7 +54,7 @@ export function risenLoss(training: {
   readonly target: Target;
   /** The metric of the first chart. */
   readonly drawn?: Target;
-}): string | undefined {
+}): Note | undefined {
   const { points, results, target, drawn = target } = training;
   if (target.best !== 'low') return undefined;
   const risen = points.flatMap((point) => {
@@ -73,8 +75,9 @@ export function risenLoss(training: {
   const subject =
     nSeeds > 1 ? `mean ${target.metric}` : `${target.metric}${point.runs.length > 1 ? ' of the first seed' : ''}`;
   const text = `${subject} rose from ${from} to ${to}`;
-  if (results.grid.nPoints === 1) return `The ${text}.`;
+  const data = { metric: target.metric, from: rise[0].value, to: rise[1].value };
+  if (results.grid.nPoints === 1) return answerNote('training/risen', `The ${text}.`, data);
   const others =
     risen.length > 1 ? `; it also rose at ${risen.length - 1} other ${risen.length === 2 ? 'point' : 'points'}` : '';
-  return `With ${quoted(labelsOf([point], results)[0])}, the ${text}${others}.`;
+  return warningNote('training/risen', `With ${quoted(labelsOf([point], results)[0])}, the ${text}${others}.`, data);
 }

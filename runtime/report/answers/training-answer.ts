@@ -1,8 +1,11 @@
 /** The answer of a training: which runs reached their target and who was first, which diverged, or how they ended. */
 
+import type { Note } from '../../api/note.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { Answer } from '../../api/report.ts';
 import { spreadOf } from '../../base/expr/intervals.ts';
+import { composeAnswer } from '../../base/notes/answer.ts';
+import { answerNote, warningNote } from '../../base/notes/note.ts';
 import { withCommas } from '../../base/units/format.ts';
 import { levelText } from '../../charts/sentences/best-curve.ts';
 import { type FinishedPoint, labelsOf, meanOf, type RankedPoint, ranked } from '../finished-points.ts';
@@ -25,28 +28,33 @@ export function trainingAnswer(
   experiment: Experiment,
   results: Results,
   points: readonly FinishedPoint[],
-  ofChart: string | undefined,
+  ofChart: Note | undefined,
 ): Answer | undefined {
   const shown = (target: Target): Target => ({ ...target, unit: shownAsOf(target.metric, experiment) ?? target.unit });
   const training = { experiment, results, points, target: shown(targetOf(experiment)) };
   const risen = risenLoss({ ...training, drawn: drawnTarget(experiment) });
-  const diverged = [divergence(training), risen].filter(Boolean).join(' ') || undefined;
+  const problems = [divergence(training), risen].filter((note) => note !== undefined);
+  const isWarning = problems.length > 0;
   if (hasCondition(experiment)) {
-    const { text, isWarning } = arrivals(training);
-    return { text: [text, diverged].filter(Boolean).join(' '), ...((isWarning || diverged) && { isWarning: true }) };
+    const limits = limitsOf(training.target, points, results);
+    const { text, isMissed } = arrivals(training, limits);
+    const level = limits.length === 1 ? { levelOf: training.target.metric } : undefined;
+    const warnings = problems.map((note): Note => ({ ...note, role: 'warning' }));
+    return composeAnswer([answerNote('training/arrivals', text, level), ...warnings], {
+      isWarning: isWarning || isMissed,
+    });
   }
   const drawn = { ...training, target: shown(drawnTarget(experiment) ?? training.target) };
-  const hasEnd = diverged === undefined || (experiment.charts.length === 0 && !(risen && results.grid.nPoints === 1));
+  const hasEnd = !isWarning || (experiment.charts.length === 0 && !(risen && results.grid.nPoints === 1));
   const end = ofChart ?? (hasEnd ? lastValues(drawn) : undefined);
-  const text = [diverged, end].filter(Boolean).join(' ');
-  return text === '' ? undefined : { text, ...(diverged && { isWarning: true }) };
+  return composeAnswer([...problems, end], { isWarning });
 }
 
 const nRunsOf = (points: readonly FinishedPoint[]): number => points.reduce((n, { runs }) => n + runs.length, 0);
 const MOST_NAMED = 2;
 
 /** `2 of 6 runs diverged, at step 31: rate = 10 and rate = 30.` */
-export function divergence({ points, results }: Pick<Training, 'points' | 'results'>): string | undefined {
+export function divergence({ points, results }: Pick<Training, 'points' | 'results'>): Note | undefined {
   const diverged = points.filter(({ runs }) => runs.some(({ metrics }) => metrics.diverged));
   if (diverged.length === 0) return undefined;
   const steps = diverged
@@ -56,15 +64,17 @@ export function divergence({ points, results }: Pick<Training, 'points' | 'resul
   const when = first === last ? `at step ${first}` : `at steps ${first} to ${last}`;
   const nRuns = nRunsOf(points);
   const head = nRuns === 1 ? `The run diverged ${when}` : `${steps.length} of ${nRuns} runs diverged, ${when}`;
-  if (results.grid.nPoints === 1 || diverged.length > MOST_NAMED) return `${head}.`;
-  return `${head}: ${labelsOf(diverged, results).map(quoted).join(' and ')}.`;
+  const isNamed = results.grid.nPoints > 1 && diverged.length <= MOST_NAMED;
+  const names = isNamed ? `: ${labelsOf(diverged, results).map(quoted).join(' and ')}` : '';
+  // The divergence of the only run is its result.
+  const createNote = nRuns === 1 ? answerNote : warningNote;
+  return createNote('training/diverged', `${head}${names}.`, { nDiverged: steps.length, nRuns });
 }
 
-function arrivals(training: Training): Answer {
+function arrivals(training: Training, limits: readonly number[]): { readonly text: string; readonly isMissed?: true } {
   const { results, points, target } = training;
   const nArrived = results.finished.filter((run) => run && results.outcomeOf(run) === 'reached').length;
   const nRuns = results.nFinished;
-  const limits = limitsOf(target, points, results);
   const goal = limits.length === 1 ? valueOfMetric(target, limits[0]) : 'the condition of `until`';
   const count = `${nArrived} of ${counted(nRuns, 'run')} reached ${goal}`;
   const clock = isTimed(points) ? 'wallClock' : 'steps';
@@ -73,7 +83,7 @@ function arrivals(training: Training): Answer {
     points: points.filter(({ point }) => !results.outcomesAt(point).some(isIncomplete)),
   });
   const [first, next] = times;
-  if (!first) return { text: `${count}${nArrived === 0 ? nearest(training) : ''}.`, isWarning: true };
+  if (!first) return { text: `${count}${nArrived === 0 ? nearest(training) : ''}.`, isMissed: true };
   const time = clock === 'steps' ? counted(Math.round(first.value), 'step') : rounded(first.value, 's');
   const after = `after ${time}${first.runs.length > 1 ? ' on average' : ''}`;
   if (results.grid.nPoints === 1) return { text: `${nRuns === 1 ? `The run reached ${goal}` : `${count},`} ${after}.` };
@@ -82,14 +92,14 @@ function arrivals(training: Training): Answer {
   if (nTied > 1) {
     const tied = tiedNames(name, other, nTied);
     if (nArrived === nRuns) return { text: `${tied} are tied: they reach ${goal} ${after}.` };
-    return { text: `${count}: ${tied} are tied, ${after}.`, isWarning: true };
+    return { text: `${count}: ${tied} are tied, ${after}.`, isMissed: true };
   }
   const unclear = next && isWithinNoise(first, next, clock) ? ', which is within the spread of the seeds' : '';
   const behind = next ? `; ${other} ${longerThan(first.value, next.value)}${unclear}` : '';
   if (nArrived === nRuns) return { text: `${name} reaches ${goal} first, ${after}${behind}.` };
   return {
     text: `${count}: ${name}${next ? ' first,' : ''} ${after}${behind}${neverReached(training)}.`,
-    isWarning: true,
+    isMissed: true,
   };
 }
 
@@ -136,26 +146,32 @@ function nearest({ points, target, results }: Training): string {
   return `; the nearest has ${value} ${after}, with ${quoted(labelsOf([best], results)[0])}`;
 }
 
-function lastValues({ points, target, results }: Training): string | undefined {
+function lastValues({ points, target, results }: Training): Note | undefined {
   const { metric, unit, best: goal } = target;
   const all = rankedBy(metric, goal, { points, results });
   const [best, next] = all;
   if (!best) return undefined;
   const value = rounded(best.value, unit);
+  const note = (text: string, data?: Note['data']): Note =>
+    answerNote('training/last-values', text, { metric, value: best.value, ...data });
   if (results.grid.nPoints === 1) {
     const steps = counted(Math.round(meanOf(best, 'steps') ?? 0), 'step');
     const differ = best.runs.some(({ metrics }) => metrics.steps !== best.runs[0].metrics.steps);
-    return `The ${metric} is ${value} after ${steps}${differ ? ' on average' : ''}${best.runs.length > 1 ? `, as the mean of ${best.runs.length} seeds` : ''}.`;
+    return note(
+      `The ${metric} is ${value} after ${steps}${differ ? ' on average' : ''}${best.runs.length > 1 ? `, as the mean of ${best.runs.length} seeds` : ''}.`,
+    );
   }
   const [name, other] = labelsOf(next ? [best, next] : [best], results).map(quoted);
-  if (!next) return `${name} ends with ${valueOfMetric(target, best.value)}.`;
+  if (!next) return note(`${name} ends with ${valueOfMetric(target, best.value)}.`, { levelOf: metric });
   const last = rounded(all[all.length - 1].value, unit);
-  if (last === value) return `All points end with ${valueOfMetric(target, best.value)}.`;
-  if (!goal) return `The ${metric} ends between ${value} and ${last}.`;
+  if (last === value) return note(`All points end with ${valueOfMetric(target, best.value)}.`, { levelOf: metric });
+  if (!goal) return note(`The ${metric} ends between ${value} and ${last}.`);
   if (rounded(next.value, unit) === value) {
     const nTied = all.filter((point) => rounded(point.value, unit) === value).length;
-    return `${tiedNames(name, other, nTied)} end with the ${goal}est ${metric}, ${value}.`;
+    return note(`${tiedNames(name, other, nTied)} end with the ${goal}est ${metric}, ${value}.`);
   }
   const unclear = isWithinNoise(best, next, metric) ? ', which is within the spread of the seeds' : '';
-  return `${name} ends with the ${goal}est ${metric}, ${value}; ${other} has ${rounded(next.value, unit)}${unclear}.`;
+  return note(
+    `${name} ends with the ${goal}est ${metric}, ${value}; ${other} has ${rounded(next.value, unit)}${unclear}.`,
+  );
 }

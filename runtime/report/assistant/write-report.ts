@@ -43,7 +43,7 @@ export function writeReport(report: ExperimentReport, { lets, notes }: ReportDet
       ...(answer?.text.includes(best) ? [] : [`best: ${best}`]),
       `${tried}${mattered === undefined ? '' : `; what mattered: ${mattered}`}`,
     ]),
-    ...charts.flatMap((chart) => answerBelow(chart, answer?.text) ?? []),
+    ...charts.flatMap((chart) => answerBelow(chart, answer) ?? []),
     ...charts.flatMap((chart) =>
       chart.kind !== 'heatmap' && chart.isStacked
         ? [chart.title, ...stacksInWords(chart).map((bar) => `- ${bar}`)]

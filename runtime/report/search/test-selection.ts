@@ -4,6 +4,8 @@ import { isOperation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { ExperimentReport } from '../../api/report.ts';
 import { namesIn, partsOf } from '../../base/expr/walk.ts';
+import { withSentences } from '../../base/notes/answer.ts';
+import { warningNote } from '../../base/notes/note.ts';
 import { resultExpressions } from '../asked-columns.ts';
 import type { Results } from '../results.ts';
 
@@ -26,7 +28,7 @@ export function withTestSelectionNote(
     if (!metric) continue;
     const instead = metric.endsWith('Accuracy') ? 'validationAccuracy' : 'validationLoss';
     const note = `This result is optimistic, because the ${search ? 'search' : 'grid'} selects on \`${metric}\`: tune on \`${instead}\`, with \`prepared(data, validation: 20%)\` or the key \`val\` in Python.`;
-    return { ...report, answer: { ...answer, text: `${answer.text} ${note}` } };
+    return { ...report, answer: withSentences(answer, [warningNote('search/test-selection', note, { metric })]) };
   }
   return report;
 }

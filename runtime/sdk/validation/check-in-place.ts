@@ -3,6 +3,8 @@
  * correct function can return its step, and leave the argument unchanged during a warm-up. So this gives a warning, and
  * only if no call of a whole run has changed the argument.
  */
+import type { Note } from '../../api/note.ts';
+import { warningNote } from '../../base/notes/note.ts';
 
 /** The argument that a function writes, by the name of the function. */
 const OUTPUTS: Readonly<Record<string, readonly [position: number, name: string]>> = {
@@ -16,22 +18,25 @@ const OUTPUTS: Readonly<Record<string, readonly [position: number, name: string]
   corrupt: [0, 'rows'],
 };
 
-const NEVER_CHANGED = 'returned a new vector and never changed';
+const CODE = 'plugin/not-in-place';
 
 /** Whether a note of a run is a warning of this module. */
-export const isInPlaceWarning = (note: string): boolean => note.includes(NEVER_CHANGED);
+export const isInPlaceWarning = ({ code }: Note): boolean => code === CODE;
 
 /** For the current run, by warning: whether it applies so far. `false` is final. */
 let suspicions: Map<string, boolean> | undefined;
 
 /** Calls `run`, and returns its result with a warning for each function that only returned vectors meanwhile. */
-export function withInPlaceWarnings<T>(run: () => T): { readonly result: T; readonly warnings: readonly string[] } {
+export function withInPlaceWarnings<T>(run: () => T): { readonly result: T; readonly warnings: readonly Note[] } {
   const outer = suspicions;
   const own = new Map<string, boolean>();
   suspicions = own;
   try {
     const result = run();
-    return { result, warnings: [...own].flatMap(([warning, applies]) => (applies ? [warning] : [])) };
+    return {
+      result,
+      warnings: [...own].flatMap(([warning, applies]) => (applies ? [warningNote(CODE, warning)] : [])),
+    };
   } finally {
     suspicions = outer;
   }
@@ -49,7 +54,7 @@ export function checkedInPlace<Args extends unknown[], Result>(
   if (!Object.hasOwn(OUTPUTS, name)) return fn;
   const [position, output] = OUTPUTS[name];
   const warning =
-    `\`${name}\` of ${owner} ${NEVER_CHANGED} \`${output}\` during a run, but its result is ignored; ` +
+    `\`${name}\` of ${owner} returned a new vector and never changed \`${output}\` during a run, but its result is ignored; ` +
     `write into the argument, as in \`${output}.set(result)\``;
   return (...args) => {
     const out = args[position];

@@ -1,5 +1,7 @@
 /** Decides whether the vectors of a run stay on the device of its PyTorch model, or are kept in Node. */
 import type { BoundKind, Category } from '../../api/descriptor.ts';
+import type { Note } from '../../api/note.ts';
+import { descriptionNote, warningNote } from '../../base/notes/note.ts';
 import type { TrainedParts } from './check-fit.ts';
 
 export type PlacedParts = Pick<TrainedParts, 'problem' | 'optimizer' | 'workers'>;
@@ -33,10 +35,19 @@ function hostOnlyIn(value: unknown): string | undefined {
 }
 
 /** For the notes of a result. The default path of a model on the CPU has none. */
-export function describePlacement(parts: PlacedParts): readonly string[] {
+export function describePlacement(parts: PlacedParts): readonly Note[] {
   const { device } = parts.problem.descriptor.facts(parts.problem.values);
   if (!device || (!device.isWanted && device.name === 'cpu' && parts.problem.values.vectors !== 'host')) return [];
   const { isOnDevice, hostOnly } = placementOf(parts);
-  if (isOnDevice) return [`vectors: on the device \`${device.name}\`, in float${8 * device.bytesPerWeight}`];
-  return [`vectors: on the host, in float64${hostOnly ? `, because of ${hostOnly}` : ''}`];
+  const { name, bytesPerWeight } = device;
+  if (isOnDevice)
+    return [
+      descriptionNote('vectors/device', `vectors: on the device \`${name}\`, in float${8 * bytesPerWeight}`, {
+        device: name,
+      }),
+    ];
+  const text = 'vectors: on the host, in float64';
+  return [
+    hostOnly ? warningNote('vectors/host', `${text}, because of ${hostOnly}`) : descriptionNote('vectors/host', text),
+  ];
 }

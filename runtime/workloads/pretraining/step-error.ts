@@ -2,7 +2,10 @@
  * How far to trust a step: the comparison with measured steps of its program, GPU architecture and kind of model, from
  * sources that the fit has not seen.
  */
+
+import type { Note } from '../../api/note.ts';
 import type { StepComparison } from '../../api/program.ts';
+import { descriptionNote, warningNote } from '../../base/notes/note.ts';
 import { meanOverSpans } from '../language-model/attention-span.ts';
 import type { DividedStep } from './divided-step.ts';
 
@@ -55,7 +58,7 @@ export function rangeOf(step: DividedStep): number {
 const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
 /** A note whose range does not come from comparable measurements begins by saying so. */
-export function errorNote(step: DividedStep): string {
+export function errorNote(step: DividedStep): Note {
   const { division, gpu, accelerator, programKind } = step;
   const kind = hasExperts(step) ? 'mixture-of-experts models' : 'dense models';
   const what = `${kind} with ${programKind.name} on GPUs like the ${accelerator.name}`;
@@ -63,18 +66,30 @@ export function errorNote(step: DividedStep): string {
   const found = comparisonOf(step);
   if (found && hasOwnRange(found)) {
     const sources = found.nSources ? ` from ${found.nSources} sources` : '';
-    return `on ${found.nSteps} measured step times${sources} that were not used for fitting (${what}), the mean error is ${percent(found.error)}; ${range}`;
+    return descriptionNote(
+      'plan/step-error',
+      `on ${found.nSteps} measured step times${sources} that were not used for fitting (${what}), the mean error is ${percent(found.error)}; ${range}`,
+    );
   }
   if (found) {
     const sources = found.nSources ? 'only one independent source' : 'no independent source';
-    return `compared with ${sources} (${what}), so the range is wide: ${range}; on ${found.nSteps} held-out step times, the mean error is ${percent(found.error)}`;
+    return warningNote(
+      'plan/wide-range',
+      `compared with ${sources} (${what}), so the range is wide: ${range}; on ${found.nSteps} held-out step times, the mean error is ${percent(found.error)}`,
+    );
   }
   const stated = stepErrorOf(step);
   if (stated !== null)
-    return `on measured step times on ${accelerator.name}, the mean error is ${percent(stated)}; ${range}`;
+    return descriptionNote(
+      'plan/step-error',
+      `on measured step times on ${accelerator.name}, the mean error is ${percent(stated)}; ${range}`,
+    );
   if (isFineTuning(step))
-    return `compared with too few measurements (${division.lora > 0 ? 'LoRA' : 'offloading'}), so the range is wide: ${range}`;
+    return warningNote(
+      'plan/wide-range',
+      `compared with too few measurements (${division.lora > 0 ? 'LoRA' : 'offloading'}), so the range is wide: ${range}`,
+    );
   const fixed = gpu.fixed?.map((name) => `\`${name}\``).join(' and ');
   const cause = fixed ? `a user-defined ${fixed}` : hasWindow(step) ? 'sliding-window attention' : what;
-  return `not compared with measurements (${cause}), so the range is wide: ${range}`;
+  return warningNote('plan/wide-range', `not compared with measurements (${cause}), so the range is wide: ${range}`);
 }

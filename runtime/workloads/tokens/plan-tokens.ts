@@ -1,5 +1,6 @@
 /** The tokens that a plan trains on, and the loss that it ends with where the user's own runs tell it. */
 import type { Finding } from '../../api/issue.ts';
+import type { NoteOrText } from '../../api/note.ts';
 import {
   type Estimate,
   exactly,
@@ -8,6 +9,7 @@ import {
   productOf,
   type Ranged,
 } from '../../api/scaling.ts';
+import { textOfNote } from '../../base/notes/note.ts';
 import type { MeasuredTraining } from './finished-trainings.ts';
 import {
   factorBy,
@@ -40,7 +42,7 @@ export interface PlanTokens {
   readonly tokens: Ranged | null;
   readonly factor?: TokenFactor;
   readonly loss?: Estimate;
-  readonly notes: readonly string[];
+  readonly notes: readonly NoteOrText[];
 }
 
 const noLawFor = ({ noLaw }: NoLaw): string => `no scaling law covers ${noLaw}`;
@@ -65,7 +67,8 @@ export function planTokens(
   const found = { tokens: trained, factor, notes: factor?.notes ?? (descriptor.isDefault || own ? [] : [equal]) };
   if (!own) return found;
   const { loss, notes } = lossAfter(step, own, trained.likely, factor !== undefined);
-  return { ...found, loss, notes: [...new Set([...found.notes, ...notes])] };
+  const byText = new Map([...found.notes, ...notes].map((note) => [textOfNote(note), note]));
+  return { ...found, loss, notes: [...byText.values()] };
 }
 
 /** Runs whose tokens are those of one optimizer and one batch. */

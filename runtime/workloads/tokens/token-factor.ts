@@ -3,9 +3,9 @@
 import type { BoundKind, Catalog } from '../../api/descriptor.ts';
 import { defaultsOf } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
+import type { Note, NoteOrText } from '../../api/note.ts';
 import {
   type Estimate,
-  EXTRAPOLATED,
   exactly,
   type NoLaw,
   productOf,
@@ -13,6 +13,7 @@ import {
   type ScaledTraining,
   type ScalingDescriptor,
 } from '../../api/scaling.ts';
+import { warningNote } from '../../base/notes/note.ts';
 import { countWeights } from '../language-model/count-weights.ts';
 import type { DividedStep } from '../pretraining/divided-step.ts';
 
@@ -25,7 +26,7 @@ export interface TokenFactor {
   readonly total: Ranged;
   /** The part of `total` that the batch causes. */
   readonly ofBatch: Ranged;
-  readonly notes: readonly string[];
+  readonly notes: readonly NoteOrText[];
 }
 
 /** A batch that needs more than this share of further tokens gets a warning. */
@@ -81,10 +82,14 @@ export function tokenFactor(
   if ('noLaw' in optimizer) return optimizer;
   const isUpperEnd = batch.likely > 1 && !hasOwnOptimizer && !laws.optimizer.descriptor.isDefault;
   const ofBatch = { low: isUpperEnd ? Math.min(1, batch.low) : batch.low, likely: batch.likely, high: batch.high };
-  const extrapolated = (what: string, { checkedUpTo }: Estimate): string[] =>
+  const extrapolated = (what: string, { checkedUpTo }: Estimate): Note[] =>
     checkedUpTo
       ? [
-          `the token factor for ${what} ${EXTRAPOLATED}, so its range is wider: the scaling law was checked up to ${checkedUpTo}`,
+          warningNote(
+            'plan/extrapolated',
+            `the token factor for ${what} is extrapolated, so its range is wider: the scaling law was checked up to ${checkedUpTo}`,
+            { checkedUpTo },
+          ),
         ]
       : [];
   const notes = [

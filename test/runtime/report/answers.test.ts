@@ -58,7 +58,7 @@ describe('the answer of a chart with one winner', () => {
     );
     const lead = 'at 4 MB, by a factor of 4 over `2 GB/s` and 8 over `1 GB/s`';
     assert.equal(report.answer?.text, `\`8 GB/s\` is fastest at every size: ${lead}.`);
-    assert.equal(answerBelow(report.charts[0], report.answer?.text), undefined);
+    assert.equal(answerBelow(report.charts[0], report.answer), undefined);
   });
 
   it('gives plain numbers as they are', async () => {
@@ -82,7 +82,7 @@ describe('the answer of a training', () => {
     const report = await reportOf(descent('until loss <= 1e-12 within 5 steps'), 'vary rate = [0.1, 0.5]');
     const loss = Number((report.rows[1].loss as number).toPrecision(3));
     const text = `0 of 2 runs reached a loss of 1e-12; the nearest has ${loss} after 5 steps, with \`rate = 0.5\`.`;
-    assert.deepEqual(report.answer, { text, isWarning: true });
+    assert.deepEqual([report.answer?.text, report.answer?.isWarning], [text, true]);
     assert.deepEqual(namesOf(chartsOf(report)[0].series), ['rate = 0.1', 'rate = 0.5', 'target 1e-12']);
     assert.deepEqual(namesOf(tableColumns(report).asked), ['steps', 'loss', 'outcome']);
     const view = { experiment: 'e', file: '', state: 'done', problem: null, earlier: false, report } as const;
@@ -147,9 +147,13 @@ describe('the answer of a training', () => {
     const report = await reportOf(
       'train softmaxRegression(iris) with sgd(lr: 0.1) until 0.5 <= accuracy within 200 steps',
     );
-    assert.deepEqual(report.answer, {
-      text: `The run reached an accuracy of 0.5 after ${report.rows[0].steps} steps.`.replace(' 1 steps', ' 1 step'),
-    });
+    assert.deepEqual(
+      [report.answer?.text, report.answer?.isWarning],
+      [
+        `The run reached an accuracy of 0.5 after ${report.rows[0].steps} steps.`.replace(' 1 steps', ' 1 step'),
+        undefined,
+      ],
+    );
   });
 
   it('takes a limit of time for a budget, not for a target', async () => {

@@ -1,12 +1,13 @@
-/** Tests the patterns of folded sentences with the code that writes these sentences. */
+/** Tests which sentences are folded, as notes and as the plain text of older results. */
 import assert from 'node:assert/strict';
 import { defaultsOf } from '../../../runtime/api/descriptor.ts';
 import { SAVED_WEIGHTS } from '../../../runtime/api/torch.ts';
+import { readPlainNote } from '../../../runtime/base/notes/read-plain-text.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { isDescription } from '../../../runtime/report/descriptions.ts';
 import { headlineOf } from '../../../runtime/report/headline.ts';
 import { describePlacement, type PlacedParts } from '../../../runtime/training/methods/placement.ts';
 import { reportOf } from './report-of.ts';
+import { rewordedReport } from './reworded.ts';
 
 const POD = 'topology pod = leafSpine(leaves: 2, ranks: 2, spines: 2, bandwidth: 1 GB/s)';
 const RING = 'allreduce 1 MiB on pod using ring';
@@ -46,6 +47,8 @@ const FOLDED: readonly (readonly [RegExp, ...string[]])[] = [
   ],
 ];
 
+const isDescription = (text: string): boolean => readPlainNote(text).role === 'description';
+
 const extended = (text: string): string => text.replace(/\.?$/, ', but the result is wrong$&');
 
 function assertFoldedUnlessExtended(text: string): void {
@@ -55,7 +58,10 @@ function assertFoldedUnlessExtended(text: string): void {
 
 function dataNote(kind: string, file: string): string {
   const dataset = builtinCatalog.find('dataset', kind)!;
-  return `data: ${dataset.describe!({ ...defaultsOf(dataset.params), file })}`;
+  const values = { ...defaultsOf(dataset.params), file };
+  const text = `data: ${dataset.describe!(values)}`;
+  assert.equal(dataset.altersData!(values), !isDescription(text));
+  return text;
 }
 
 describe('folded descriptions', () => {
@@ -64,6 +70,9 @@ describe('folded descriptions', () => {
       const report = await reportOf(...lines);
       const headline = headlineOf(report);
       assert.match(headline.notes.join(' '), expected, JSON.stringify(headline));
+      const plain = { ...report, answer: { text: report.answer!.text }, structuredNotes: undefined };
+      assert.deepEqual(headlineOf(plain), headline);
+      assert.equal(headlineOf(rewordedReport(report)).notes.length, headline.notes.length);
       const answer = {
         text: report
           .answer!.text.split(/(?<=\.) /)
@@ -88,7 +97,7 @@ describe('folded descriptions', () => {
     for (const isWanted of [true, false]) {
       const facts = () => ({ device: { isWanted, name: 'cuda', bytesPerWeight: 4 } });
       const parts = { problem: { descriptor: { facts }, values: {} } } as unknown as PlacedParts;
-      assertFoldedUnlessExtended(describePlacement(parts)[0]);
+      assertFoldedUnlessExtended(describePlacement(parts)[0].text);
     }
     assertFoldedUnlessExtended(`${SAVED_WEIGHTS}./weights/run.pt`);
   });

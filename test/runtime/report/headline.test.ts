@@ -41,8 +41,8 @@ describe('the headline of a report', () => {
       'vary t = [4, 8]',
       'chart bar(x: t, y: days)',
     );
-    assert.ok(answerBelow(charts[0], '`t = 2` is fastest: 3 days.'));
-    assert.equal(answerBelow(charts[0], answer?.text), undefined);
+    assert.ok(answerBelow(charts[0], { text: '`t = 2` is fastest: 3 days.' }));
+    assert.equal(answerBelow(charts[0], answer), undefined);
   });
 
   it('warns of a search that ends at a limit of its range, also if another search is the best', async () => {

@@ -218,7 +218,7 @@ describe('statistics over seeds', () => {
     );
     assert.match(report.answer?.text ?? '', /`momentum` has the lowest suboptimality at every r/);
     assert.deepEqual(
-      tablesOf(report).map((table) => answerBelow(table, report.answer?.text)),
+      tablesOf(report).map((table) => answerBelow(table, report.answer)),
       [undefined, undefined],
     );
   });

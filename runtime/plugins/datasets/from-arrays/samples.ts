@@ -20,6 +20,7 @@ export interface Samples {
   readonly shape: DatasetShape;
   /** What was taken from the files. */
   readonly description: string;
+  readonly altersData: boolean;
   readonly warnings: readonly Finding[];
   build(): SplitDataset;
 }
@@ -86,6 +87,7 @@ function read(choice: Choice): Samples {
       remarks: [...(order === 'first' && stored[0] > 1 ? ['the file is channels-first'] : []), ...cut],
       leftOut: unused,
     }),
+    altersData: cut.length > 0 || unused.length > 0,
     warnings: [
       ...[chosen.doubt, doubt].filter((one) => one !== undefined),
       ...cut.map((message): Finding => ({ code: 'dataset/left-out', severity: 'warning', message, param: 'file' })),

@@ -1,7 +1,10 @@
 /** Says what a data set has taken from its files, for hover and results. */
 import type { DatasetDescriptor, DatasetShape } from '../../../api/dataset.ts';
 import type { BoundKind } from '../../../api/descriptor.ts';
+import type { Note } from '../../../api/note.ts';
 import type { ProblemDescriptor } from '../../../api/problem.ts';
+import { dataNote } from '../../../base/notes/data-note.ts';
+import { readsAsUnaltered } from '../../../base/notes/read-plain-text.ts';
 import { regressionData } from './data-params.ts';
 
 export interface Taken {
@@ -46,5 +49,11 @@ export function datasetsIn(kind: BoundKind): readonly BoundKind<DatasetDescripto
 }
 
 /** What the data sets of a kind have taken from files. */
-export const describeData = (kind: BoundKind): readonly string[] =>
-  datasetsIn(kind).flatMap(({ descriptor, values }) => descriptor.describe?.(values) ?? []);
+export function describeData(kind: BoundKind): readonly Note[] {
+  return datasetsIn(kind).flatMap(({ descriptor, values }) => {
+    const samples = descriptor.describe?.(values);
+    if (samples === undefined) return [];
+    const altersData = descriptor.altersData?.(values) ?? !readsAsUnaltered(samples);
+    return dataNote(samples, altersData ? 'warning' : 'description');
+  });
+}

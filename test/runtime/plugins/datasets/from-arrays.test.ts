@@ -8,7 +8,6 @@ import { readArrays } from '../../../../runtime/base/files/arrays/read-arrays.ts
 import { withoutDetails } from '../../../../runtime/base/files/large-files.ts';
 import { unpack } from '../../../../runtime/base/files/unpack.ts';
 import { samplesOf } from '../../../../runtime/plugins/datasets/from-arrays/samples.ts';
-import { isDescription } from '../../../../runtime/report/descriptions.ts';
 import { itLong } from '../../../size.ts';
 import { checked, samplesOf as samplesInText } from './data-file.ts';
 
@@ -130,13 +129,13 @@ describe('fromArrays', () => {
   it('gives a file of samples and labels the text of earlier plans, and reads a part that these kept', async () => {
     const kept = `arrays [{"shape":[3,4],"type":"u1","content":"ADNmmcz/ADNmmcz/","isLittle":true,"nSamples":3},{"shape":[3],"type":"u1","content":"BwMH","isLittle":true,"nSamples":3}]`;
     assert.equal(withoutDetails(await textOf(zip({ 'x.npy': X, 'y.npy': Y }))), kept);
-    const { warnings, shape, description } = samplesOf({
+    const { warnings, shape, altersData } = samplesOf({
       file: kept.replaceAll('"nSamples":3', '"nSamples":9'),
       judged: 0,
     });
     assert.deepEqual([shape.nSamples, warnings[0].message], [3, 'only the first 3 of 9 samples are used']);
-    assert.ok(!isDescription(`data: ${description}`), 'the panel does not fold this warning');
-    assert.ok(isDescription(`data: ${samplesOf({ file: kept, judged: 0 }).description}`));
+    assert.ok(altersData, 'the panel does not fold this warning');
+    assert.ok(!samplesOf({ file: kept, judged: 0 }).altersData);
   });
 
   const inForms = (features: string, label: string): string =>

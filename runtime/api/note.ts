@@ -1,0 +1,25 @@
+/** Sentences about results, as data. Code reads their code, role and values, and only displays their text. */
+
+/** An `answer` states a result, a `warning` must stay visible, and a `description` can be folded. */
+export const NOTE_ROLES = ['answer', 'warning', 'description'] as const;
+
+export interface Note {
+  /** Identifies the kind of note, such as `training/diverged`. It does not change with the wording. */
+  readonly code: string;
+  readonly role: (typeof NOTE_ROLES)[number];
+  /** Names are in backticks. */
+  readonly text: string;
+  /** Numbers are finite, and in base units. Of notes with one code and a `severity`, a report keeps the most severe. */
+  readonly data?: Readonly<Record<string, string | number | boolean>>;
+}
+
+/** Plain text is a warning that no code inspects. */
+export type NoteOrText = Note | string;
+
+/** The notes of a run or a report: what its results assume or leave out. */
+export interface NoteFields {
+  /** The texts of all notes, in order. */
+  readonly notes?: readonly string[];
+  /** The entries of `notes` that have a code. Absent in results up to version 0.7.0. */
+  readonly structuredNotes?: readonly Note[];
+}

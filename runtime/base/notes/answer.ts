@@ -1,0 +1,35 @@
+/** Joins notes into the answer of a report. This is the only place that writes `Answer.text`. */
+
+import type { Note } from '../../api/note.ts';
+import type { Answer } from '../../api/report.ts';
+import { readPlainAnswer } from './read-plain-text.ts';
+
+type Sentences = readonly (Note | false | undefined)[];
+
+interface AnswerState {
+  readonly isWarning?: boolean;
+  readonly isPartial?: boolean;
+}
+
+/** A sentence as the continuation of another one. */
+export const continued = (text: string): string => text.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase());
+
+/** `undefined` if there is no sentence. */
+export function composeAnswer(given: Sentences, { isWarning, isPartial }: AnswerState = {}): Answer | undefined {
+  const sentences = given.filter((note) => note !== false && note !== undefined);
+  if (sentences.length === 0) return undefined;
+  const text = sentences.map((note) => note.text).join(' ');
+  return {
+    text: isPartial ? `So far: ${continued(text)}` : text,
+    ...(isWarning && { isWarning }),
+    ...(isPartial && { isPartial }),
+    sentences,
+  };
+}
+
+export const sentencesOf = (answer: Answer | undefined): readonly Note[] =>
+  answer ? (answer.sentences ?? readPlainAnswer(answer.text)) : [];
+
+/** Appends sentences to an answer. */
+export const withSentences = (answer: Answer | undefined, sentences: Sentences): Answer | undefined =>
+  composeAnswer([...sentencesOf(answer), ...sentences], answer);

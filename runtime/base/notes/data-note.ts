@@ -1,0 +1,12 @@
+/** The note that says what a data set has taken from its files. */
+import type { Note } from '../../api/note.ts';
+
+export const DATA_CODE = 'data/samples';
+
+/** `place` names the points that use this data set, if others do not. */
+export const dataNote = (samples: string, role: Note['role'], place?: string): Note => ({
+  code: DATA_CODE,
+  role,
+  text: `data: ${place ? `with ${place}, ` : ''}${samples}`,
+  data: { samples },
+});
