@@ -3,14 +3,17 @@ import type { Cell, ExperimentReport, ReportColumn } from '../../runtime/api/rep
 import type { AxisValue } from '../../runtime/api/run.ts';
 import type { RunRow } from '../../runtime/host/runs/run-rows.ts';
 import { type SettingColumn, settingColumns, settingsLabel } from '../../runtime/host/runs/settings/setting-columns.ts';
+import type { RunLooks } from './run-looks.ts';
 
 export interface ComparedRun {
   readonly id: string;
   /** Its entry in legends; unique among the compared runs. */
   readonly name: string;
   readonly report: ExperimentReport;
+  /** See `RunLooks`. */
+  readonly look: number;
   /** The axes that the comparison adds, with the values of this run. They are the same axes for all runs. */
-  readonly place: readonly (ReportColumn & { readonly value: AxisValue })[];
+  readonly place: readonly (ReportColumn & { readonly value: AxisValue; readonly isName?: true })[];
 }
 
 type Place = Readonly<Record<string, Cell>>;
@@ -26,7 +29,7 @@ export const ABSENT = '–';
 /** Rows have their own column for the seed. */
 const SEED_SETTINGS = ['seed', 'seeds'];
 
-export function comparedRuns(runs: readonly ReportedRow[]): readonly ComparedRun[] {
+export function comparedRuns(runs: readonly ReportedRow[], looks: RunLooks = {}): readonly ComparedRun[] {
   const columns = settingColumns(runs.map(({ row }) => row));
   const labels = runs.map(({ row }) => [row.name, settingsLabel(row.settings, columns)].filter(Boolean).join(': '));
   const isUnique = (label: string): boolean => label !== '' && labels.indexOf(label) === labels.lastIndexOf(label);
@@ -36,6 +39,7 @@ export function comparedRuns(runs: readonly ReportedRow[]): readonly ComparedRun
     id: row.id,
     name: names[i],
     report,
+    look: looks[row.id] ?? i,
     place: axes.map(({ values, ...axis }) => ({ ...axis, value: values[i] })),
   }));
   if (!sharePoints(compared) && !runs.some(({ row }) => row.name)) return compared;
@@ -44,7 +48,7 @@ export function comparedRuns(runs: readonly ReportedRow[]): readonly ComparedRun
   return compared.map((run, i) => {
     const isShared = runNames.indexOf(runNames[i]) !== runNames.lastIndexOf(runNames[i]);
     const value = isShared ? `${runNames[i]} (${run.id})` : runNames[i];
-    return { ...run, place: [{ name: isTaken ? 'stored run' : 'run', unit: '', value }, ...run.place] };
+    return { ...run, place: [{ name: isTaken ? 'stored run' : 'run', unit: '', value, isName: true }, ...run.place] };
   });
 }
 

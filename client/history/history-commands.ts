@@ -17,7 +17,7 @@ import { momentOf } from './run-label.ts';
 
 export function registerHistoryCommands(
   runs: RunController,
-  platform: Pick<Platform, 'readStored' | 'startRedrawing'>,
+  platform: Pick<Platform, 'readStored'>,
 ): vscode.Disposable {
   const { readStored } = platform;
   const register = vscode.commands.registerCommand;
@@ -106,7 +106,7 @@ export function registerHistoryCommands(
   async function compareAll(chosen: readonly PastRun[]): Promise<void> {
     const comparison = await loadComparison(
       chosen.map(({ id }) => id),
-      history,
+      runs,
       platform,
     );
     if (comparison) runs.open(comparison);

@@ -8,7 +8,10 @@ import { PANEL_TYPE } from './results-panel.ts';
 
 export interface PanelRestorer extends vscode.Disposable, vscode.WebviewPanelSerializer {}
 
-export function restorePanels(runs: Pick<RunController, 'restore' | 'history'>, platform: Platform): PanelRestorer {
+export function restorePanels(
+  runs: Pick<RunController, 'restore' | 'history' | 'workspaceState'>,
+  platform: Platform,
+): PanelRestorer {
   const serializer: vscode.WebviewPanelSerializer = {
     async deserializeWebviewPanel(panel, data) {
       const state = readPanelState(data);
@@ -17,7 +20,7 @@ export function restorePanels(runs: Pick<RunController, 'restore' | 'history'>, 
       const uri = vscode.Uri.parse(state.source);
       const comparison =
         state.view.from === COMPARED &&
-        (await loadComparison(uri.fragment.split(','), runs.history, platform).catch(() => undefined));
+        (await loadComparison(uri.fragment.split(','), runs, platform).catch(() => undefined));
       runs.restore(panel, { view: state.view, ...comparison, uri });
     },
   };

@@ -5,7 +5,8 @@ import type { ChartChoice } from '../../runtime/api/chart.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
 import type { ComparedRun } from '../history/compared-runs.ts';
-import { type ChartOfRun, chartGroups, joinCharts } from '../history/join-reports.ts';
+import { type ChartOfRun, chartGroups, joinCharts } from '../history/join-charts.ts';
+import { summaryChart } from '../history/rank-runs.ts';
 import type { RunStore } from '../history/run-store.ts';
 import type { Platform } from '../platform.ts';
 import { type Entry, keyOf, type Results } from '../runs/results.ts';
@@ -97,6 +98,8 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
     choice: ChartChoice,
   ) {
     const charted = chartGroups(compared)[chart];
+    const summary = !charted && !choice.x && summaryChart(compared, choice.y);
+    if (summary) return charts.draw({ id: '', report, model: summary }, chart, choice);
     if (!charted || compared[0].place.some(({ name }) => name === choice.x))
       return charts.draw({ id: '', report }, chart, choice);
     // The runs have their own series anyway.

@@ -62,6 +62,7 @@ export interface RunController extends vscode.Disposable {
   /** Lets results, panels and the history follow renamed files; `to` returns `undefined` for a file that stays. */
   move(to: (uri: vscode.Uri) => vscode.Uri | undefined): Promise<void>;
   readonly history: RunStore;
+  readonly workspaceState: vscode.Memento;
   /** Absent in browsers. */
   readonly projects: ProjectRuns | undefined;
   /** Shows a run of another process as soon as it has a record, by default in its panel. */
@@ -164,6 +165,7 @@ export function createRunController(options: RunControllerOptions): RunControlle
     move: (to) => move(state, to),
     onDidEdit: texts.onDidEdit,
     history,
+    workspaceState: context.workspaceState,
     projects,
     showVersions: texts.showVersions,
     showWhenStarted(id, shows = 'panel') {

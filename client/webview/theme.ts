@@ -4,6 +4,7 @@
  */
 
 import type { Backdrop } from '../../runtime/charts/drawing/colour-ramp.ts';
+import { COLOURS } from '../../runtime/charts/files/file-colours.ts';
 import { mixedColour } from './charts/mixed-colour.ts';
 import { opaque } from './charts/opaque.ts';
 
@@ -66,9 +67,13 @@ export function readTheme(): Theme {
     tooltipForeground: read(['editorHoverWidget-foreground', 'foreground'], foreground),
     fontFamily: read(['font-family'], 'sans-serif'),
     fontSize: Number.parseFloat(read(['font-size'], '13px')) || 13,
-    palette: PALETTE.map(([name, other, share = 0.5]) =>
-      other ? mixedColour(colourNamed(name), colourNamed(other), share) : colourNamed(name),
-    ),
+    palette: [
+      ...PALETTE.map(([name, other, share = 0.5]) =>
+        other ? mixedColour(colourNamed(name), colourNamed(other), share) : colourNamed(name),
+      ),
+      // Further mixtures would look like the colours above.
+      ...COLOURS.slice(PALETTE.length),
+    ],
   };
 }
 

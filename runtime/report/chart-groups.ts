@@ -121,7 +121,7 @@ export function groupsBy(
 export function distinguishingAxes(
   chart: Chart,
   figures: readonly Figure[],
-  { grid, facet }: Pick<Results, 'grid' | 'facet'>,
+  { grid, facet, axesAlong }: Pick<Results, 'grid' | 'facet' | 'axesAlong'>,
   columns: readonly Column[],
   moves: boolean,
 ): TellingAxes {
@@ -135,7 +135,10 @@ export function distinguishingAxes(
     return moves && arg.is === 'figure' && param === PLACE ? free(arg.figure) : [];
   });
   // Axes that vary together with a visible one need no group per value.
-  const along = (axis: string) => (grid.determinesRow(axis) ? grid.companions(axis) : []);
+  const along = (axis: string) => {
+    if (axesAlong && placed.includes(axis)) return axesAlong(axis);
+    return grid.determinesRow(axis) ? grid.companions(axis) : [];
+  };
   const bySeries = args.flatMap(([param, arg]) => (arg.is === 'axis' && param === SERIES ? [arg.name] : []));
   const series = grid.axes.filter(({ name }) => bySeries.includes(name));
   const told = new Set(
@@ -151,7 +154,7 @@ export function distinguishingAxes(
   return { series, otherAxes: grid.axes.filter(({ name }) => shown.includes(name) && !placed.includes(name)) };
 }
 
-function countCombinations(grid: Results['grid'], axes: readonly string[]): number {
+export function countCombinations(grid: Results['grid'], axes: readonly string[]): number {
   const keyOf = grid.keyBy(axes);
   return new Set(Array.from({ length: grid.nPoints }, (_, point) => keyOf(point))).size;
 }

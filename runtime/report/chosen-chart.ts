@@ -10,6 +10,7 @@ import { byX, fitsScale } from '../charts/build/series.ts';
 import { CHART_KINDS } from '../plugins/chart-kinds.ts';
 import { createChart } from './charts.ts';
 import { chartLineOf, isHistory } from './default-charts/chart-line.ts';
+import { withComparableSeries } from './default-charts/coupled-axes.ts';
 import { historyChart } from './default-charts/training-chart.ts';
 import { NOTHING_ABOVE_0 } from './empty-note.ts';
 import { finishedPoints } from './finished-points.ts';
@@ -45,7 +46,14 @@ function drawnWith({ place, model }: WrittenChart, choice: ChartChoice, view: Vi
   if (own) return restyled(own, choice);
   const chart = isKnown ? chosenChart(written, choice, experiment) : chartOf(model, choice, experiment, !written);
   const shown = experiment.search ? shownIn(chart, experiment, records) : view;
-  return createChart(chart, place, resultsOfView(shown), shown.experiment);
+  const results = resultsOfView(shown);
+  const isDefaultSweep = !written && !experiment.search && chart.kind !== 'heatmap';
+  return createChart(
+    chart,
+    place,
+    isDefaultSweep ? withComparableSeries(results, experiment) : results,
+    shown.experiment,
+  );
 }
 
 /** Default charts that show more than a `chart` line can, such as histories without a trace, or a Pareto front. */

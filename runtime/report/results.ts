@@ -68,6 +68,8 @@ export interface Results {
   readonly facet?: { readonly axis: string; readonly value: AxisValue; has(point: number): boolean };
   /** Explains a missing value in a sentence that names the point. Returns the message of an error unchanged. */
   explain(missing: Missing | string): string;
+  /** For default charts: the axes that may change together with an x axis within one series. */
+  readonly axesAlong?: (axis: string) => readonly string[];
 }
 
 type Why = Omit<Missing, 'reason' | 'point' | 'repeat'>;

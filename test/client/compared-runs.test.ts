@@ -1,8 +1,14 @@
 import assert from 'node:assert/strict';
+import fc from 'fast-check';
 import { comparedRuns, runOfPoint } from '../../client/history/compared-runs.ts';
 import { joinReports } from '../../client/history/join-reports.ts';
+import { assignLooks, type RunLooks } from '../../client/history/run-looks.ts';
 import type { SeriesChartModel } from '../../runtime/api/report.ts';
 import { readReport } from '../../runtime/base/records/report-schema.ts';
+import { seriesLooks } from '../../runtime/charts/drawing/series-looks.ts';
+import { MARKERS } from '../../runtime/charts/drawing/series-style.ts';
+import { stacksOf } from '../../runtime/charts/drawing/stacked-bars.ts';
+import { fileColour } from '../../runtime/charts/files/file-colours.ts';
 import { runRows } from '../../runtime/host/runs/run-rows.ts';
 import { inProject, type Project } from '../cli/in-project.ts';
 import { itLong } from '../size.ts';
@@ -25,7 +31,13 @@ async function compare({ run, report, store }: Project, ...texts: string[]) {
     const own = owner.report.rows.find((row) => Object.entries(axes).every(([name, value]) => row[name] === value));
     assert.equal(own?.loss, joined.rows[i].loss);
   }
-  return { compared, joined, places, legend: (joined.charts[0] as SeriesChartModel).series.map(({ name }) => name) };
+  return {
+    reported,
+    compared,
+    joined,
+    places,
+    legend: (joined.charts[0] as SeriesChartModel).series.map(({ name }) => name),
+  };
 }
 
 describe('compared runs', () => {
@@ -75,4 +87,64 @@ describe('compared runs', () => {
       );
       assert.equal(legend.length, 3);
     }));
+});
+
+describe('the charts of a comparison', () => {
+  itLong('connect only runs that differ in one number, and rank all others', () =>
+    inProject(async (project) => {
+      const optimizers = ['sgd(0.1)', 'sgd(0.2)', 'sgd(0.5)', 'adam(0.3)', 'adam(0.25)', 'adam(0.15, beta1: 0.5)'];
+      const { reported } = await compare(project, ...optimizers.map((optimizer) => train(optimizer)));
+      const looks = Object.fromEntries(reported.map(({ row }, i) => [row.id, i]));
+      const property = fc.property(fc.shuffledSubarray([0, 1, 2, 3, 4, 5], { minLength: 2 }), (chosen) => {
+        const compared = comparedRuns(
+          chosen.map((i) => reported[i]),
+          looks,
+        );
+        const { charts, answer } = joinReports(compared);
+        const [curves, summary] = charts as SeriesChartModel[];
+        assert.deepEqual(
+          seriesLooks(curves.series).map(({ colour }) => colour),
+          chosen,
+        );
+        const differInRate = chosen.every((i) => i < 3) || chosen.every((i) => i === 3 || i === 4);
+        assert.equal(summary.kind, differInRate ? 'line' : 'bar');
+        const bars = compared
+          .map(({ name, report }) => ({ x: name, y: Number(report.rows[0].loss) }))
+          .sort((a, b) => a.y - b.y);
+        if (!differInRate) assert.deepEqual(summary.series[0].points, bars);
+        assert.ok(answer?.text.endsWith(`for \`${bars[0].x}\`.`));
+      });
+      fc.assert(property);
+    }),
+  );
+
+  itLong('put the times of collectives on one scale', () =>
+    inProject(async (project) => {
+      const networks = ['switched(4, bandwidth: 1 GB/s)', 'mesh(2, 2, bandwidth: 50 GB/s)'];
+      const texts = networks.map((network) => `experiment study { allreduce 1 MiB on ${network} using ring }`);
+      const { joined, compared } = await compare(project, ...texts);
+      assert.equal(joined.charts.length, 1);
+      assert.deepEqual(
+        stacksOf(joined.charts[0] as SeriesChartModel).map(({ label, sum }) => [label, sum]),
+        compared.toReversed().map(({ name, report }) => [name, report.rows[0].time]),
+      );
+    }),
+  );
+
+  it('keep the look of each run, and give twelve new runs twelve colours', () => {
+    const stored = Array.from({ length: 40 }, (_, i) => ({ id: `r${i}`, experiment: 'study' }));
+    const property = fc.property(fc.array(fc.shuffledSubarray(stored, { maxLength: 12 })), (comparisons) => {
+      let known: RunLooks = {};
+      for (const runs of comparisons) {
+        const looks = assignLooks(known, runs, stored);
+        assert.deepEqual({ ...looks, ...known }, looks);
+        const colours = runs.map(({ id }) => fileColour({ series: looks[id] }).colour);
+        for (const [i, { id }] of runs.entries())
+          if (!(id in known)) assert.equal(colours.filter((colour) => colour === colours[i]).length, 1);
+        assert.equal(new Set(runs.map(({ id }, i) => `${colours[i]} ${looks[id] % MARKERS.length}`)).size, runs.length);
+        known = looks;
+      }
+    });
+    fc.assert(property, { numRuns: 30 });
+  });
 });

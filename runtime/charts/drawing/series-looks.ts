@@ -11,8 +11,8 @@ export interface Look {
 }
 
 /** The number of colours that readers can tell apart. */
-const MOST_COLOURS = 10;
-const MOST_PATTERNS = 5;
+export const MOST_COLOURS = 12;
+export const MOST_PATTERNS = 5;
 
 const known = new WeakMap<readonly ChartSeries[], readonly Look[]>();
 
@@ -28,10 +28,10 @@ function looksOf(series: readonly ChartSeries[]): readonly Look[] {
   const labels = shortLabels(names);
   const two = twoAxes(names);
   let own = -1;
-  return series.map(({ name, role }, index) => {
+  return series.map(({ name, role, runLook }, index) => {
     if (role !== undefined) return { label: name, colour: index, pattern: index };
     own++;
-    return { label: labels[own], colour: two?.colours[own] ?? index, pattern: two?.patterns[own] ?? index };
+    return { label: labels[own], colour: two?.colours[own] ?? index, pattern: two?.patterns[own] ?? index, ...runLook };
   });
 }
 

@@ -23,7 +23,7 @@ export interface SeriesStyle {
 }
 
 const DASHES: readonly (readonly number[])[] = [[], [7, 4], [2, 3], [9, 3, 2, 3], [14, 4]];
-const MARKERS: readonly Marker[] = ['circle', 'rect', 'triangle', 'rectRot', 'star', 'crossRot'];
+export const MARKERS: readonly Marker[] = ['circle', 'rect', 'triangle', 'rectRot', 'star', 'crossRot'];
 /** Markers that can be hollow. */
 const OUTLINES: readonly Marker[] = ['circle', 'rect', 'triangle', 'rectRot'];
 /** Dashes of reference lines; never solid, unlike simulated lines. */

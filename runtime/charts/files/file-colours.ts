@@ -18,6 +18,8 @@ export const COLOURS = [
   '#cf4f93',
   '#a1713f',
   '#a89a12',
+  '#d926e8',
+  '#5c5cf5',
 ];
 
 /** Opacities of the inks that have the colour of text. */

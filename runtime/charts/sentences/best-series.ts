@@ -6,7 +6,7 @@ import { answerNote } from '../../base/notes/note.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { groupLabel } from '../drawing/drawn-axes.ts';
 import type { Goal } from '../drawing/metric-goal.ts';
-import { shortLabels } from '../drawing/short-labels.ts';
+import { looksLikeValueOf, shortLabels } from '../drawing/short-labels.ts';
 import { leaders, type Named, quoted } from './ranking.ts';
 
 /** Sentences with more ranges are hard to read. */
@@ -33,22 +33,31 @@ export function bestSeries(
     ([place, points]): Contest => ({ x: place, leaders: leaders(points, goal).map(({ name }) => name) }),
   );
   const isOrdered = all.every((contest) => typeof contest.x === 'number');
-  // Where a series is alone, it leads a range, but there is no win to count.
-  const contests = all.filter((contest) => at.get(contest.x)?.length !== 1);
+  // A series wins nothing where it is alone.
+  const contests = all.filter((contest) => new Set(at.get(contest.x)?.map(({ name }) => name)).size > 1);
   const scores = series.map(({ name }) => ({ name, nWins: winsOf(name, contests) })).sort((a, b) => b.nWins - a.nWins);
   const { name, nWins } = scores[0] ?? { name: '', nWins: 0 };
   if (nWins === 0) return undefined;
   if (at.size === 1) return answerNote('chart/best', `${quoted(name)} ${words}.`);
   const preposition = x.label ? 'at' : 'in';
   if (nWins === at.size) return winsNote(`${quoted(name)} ${words} ${preposition} every ${x.label || 'series'}.`, x);
+  if (isOrdered && contests.length === 1) {
+    const place = `${x.label} = ${groupLabel(contests[0].x, shownUnit(x))}`;
+    return winsNote(`${quoted(name)} ${words} at ${place}, the only value with several results.`, x);
+  }
+  const needsLabel = x.unit === '' || series.some((one) => looksLikeValueOf(one.name, x));
   const ranges =
     isOrdered &&
     inRanges(
-      all.sort((a, b) => Number(a.x) - Number(b.x)),
+      contests.toSorted((a, b) => Number(a.x) - Number(b.x)),
       x,
       words,
+      needsLabel,
     );
-  if (ranges) return answerNote('chart/ranges', ranges);
+  const nAlone = at.size - contests.length;
+  const alone =
+    nAlone > 0 ? `; ${nAlone} of ${at.size} ${plural} ${nAlone === 1 ? 'has' : 'have'} only one result` : '';
+  if (ranges) return answerNote('chart/ranges', `${ranges}${alone}.`);
   const named = contests.length === at.size && !isOrdered && byName(contests, x, words);
   if (named) return winsNote(named, x);
   const values = `${contests.length < at.size ? 'compared ' : ''}${plural}`;
@@ -87,7 +96,12 @@ const winsOf = (name: string, contests: readonly Contest[]): number =>
   contests.filter((contest) => contest.leaders.length === 1 && contest.leaders[0] === name).length;
 
 /** Each range belongs to a series that leads all of it, and wins there at least once. The last one can be shared. */
-function inRanges(contests: readonly Contest[], x: ChartModelAxis, words: string): string | undefined {
+function inRanges(
+  contests: readonly Contest[],
+  x: ChartModelAxis,
+  words: string,
+  needsLabel: boolean,
+): string | undefined {
   const ranges: { readonly name: string; readonly upTo: string }[] = [];
   for (let rest = contests; rest.length > 0; ) {
     if (ranges.length === MAX_RANGES) return undefined;
@@ -102,12 +116,12 @@ function inRanges(contests: readonly Contest[], x: ChartModelAxis, words: string
     const own = end < 0 ? rest : rest.slice(0, end);
     if (winsOf(name, own) === 0) return undefined;
     const last = groupLabel(own[own.length - 1].x, shownUnit(x));
-    ranges.push({ name: quoted(name), upTo: `up to ${x.unit === '' ? `${x.label} = ` : ''}${last}` });
+    ranges.push({ name: quoted(name), upTo: `up to ${needsLabel ? `${x.label} = ` : ''}${last}` });
     rest = rest.slice(own.length);
   }
   if (ranges.length < 2) return undefined;
   const middle = ranges.slice(1, -1).map(({ name, upTo }) => `, ${name} ${upTo}`);
   const nTies = contests.filter((contest) => contest.leaders.length > 1).length;
   const ties = nTies > 0 ? `, with ${nTies === 1 ? 'a tie' : 'ties'} at ${nTies} of ${contests.length} values` : '';
-  return `${ranges[0].name} ${words} ${ranges[0].upTo}${middle.join('')}, then ${ranges[ranges.length - 1].name}${ties}.`;
+  return `${ranges[0].name} ${words} ${ranges[0].upTo}${middle.join('')}, then ${ranges[ranges.length - 1].name}${ties}`;
 }

@@ -46,7 +46,7 @@ export function planAnswer(
     nOut > 0 &&
     warningNote('plan/too-large', `${nOut} of ${plans.length} ${nOut === 1 ? 'does' : 'do'} not fit.`, { count: nOut });
   const memory = `${memoryOf(best)}${fit !== 'tight' ? '' : isAboveCapacity(best) ? ' (may not fit)' : ' (tight)'}`;
-  const isFastest = !experiment.search && (next !== undefined || !leftOut);
+  const isFastest = !experiment.search && next !== undefined;
   const is = isFastest ? 'is fastest' : experiment.search ? 'is best' : 'is the only point with a result';
   const text = `${quoted(name)} ${is}: ${effortOf(best, false)}, ${memory}${lead}.`;
   const data = { winner: name, ...(isFastest && { quantity: by.label }) };

@@ -96,7 +96,7 @@ function arrivals(training: Training, limits: readonly number[]): { readonly tex
   }
   const unclear = next && isWithinNoise(first, next, clock) ? ', which is within the spread of the seeds' : '';
   const behind = next ? `; ${other} ${longerThan(first.value, next.value)}${unclear}` : '';
-  if (nArrived === nRuns) return { text: `${name} reaches ${goal} first, ${after}${behind}.` };
+  if (nArrived === nRuns) return { text: `${name} reaches ${goal}${next ? ' first,' : ''} ${after}${behind}.` };
   return {
     text: `${count}: ${name}${next ? ' first,' : ''} ${after}${behind}${neverReached(training)}.`,
     isMissed: true,

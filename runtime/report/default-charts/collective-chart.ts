@@ -20,7 +20,7 @@ export function stepCharts(
   results: Results,
   points: readonly FinishedPoint[],
 ): readonly ChartModel[] {
-  if (!mainAxis(results)) return [stackedChart(STEP, points, [''])];
+  if (!mainAxis(experiment, results)) return [stackedChart(STEP, points, [''])];
   return chartOverAxes({ name: 'stepTime', unit: 's' }, experiment, results);
 }
 
@@ -30,7 +30,7 @@ export function collectiveCharts(
   points: readonly FinishedPoint[],
 ): readonly ChartModel[] {
   const { run } = experiment;
-  const x = mainAxis(results);
+  const x = mainAxis(experiment, results);
   if (!x) return againstBound(points[0]);
   const isOverSize = isOperation('allreduce', run) && namesIn(run.size).has(x.name) && x.unit === 'B';
   const y = isOverSize ? { name: 'busBandwidth', unit: 'B/s' } : { name: 'time', unit: 's' };

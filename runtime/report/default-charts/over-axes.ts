@@ -1,53 +1,75 @@
 /** The default chart of a sweep: one figure over the axis that has most to show, with a series for the other axes. */
 
 import type { Chart, ChartArg, Experiment } from '../../api/plan.ts';
-import type { ChartModel, ReportColumn, SeriesChartModel } from '../../api/report.ts';
+import type { ChartModel, HeatmapModel, ReportColumn, SeriesChartModel } from '../../api/report.ts';
 import { scaleFor } from '../../charts/build/series.ts';
+import { countCombinations } from '../chart-groups.ts';
 import { createChart } from '../charts.ts';
 import type { Results } from '../results.ts';
 import { takenNames } from '../visible-metrics.ts';
+import { couplingOf, withComparableSeries } from './coupled-axes.ts';
 import { MOST_LINES } from './draws-courses.ts';
+import { type DrawnSweep, overRows } from './row-axis.ts';
 
 /** Larger sweeps get no chart unless they ask for one, because it takes as long as their table. */
 const MOST_POINTS = 5000;
 const MOST_BARS = 60;
 
-/** Whether an axis has at least three numbers, which a line can connect. */
-function isScale({ name }: ReportColumn, { grid }: Results): boolean {
-  const values = grid.valuesOf(name);
-  return values.length > 2 && values.every((value) => typeof value === 'number');
+/** The mean number of points in a series over this axis. */
+function seriesLength({ axis, experiment, results }: DrawnSweep): number {
+  const { grid } = results;
+  const { separating } = couplingOf(axis.name, experiment, results);
+  if (separating.length === 0) return grid.valuesOf(axis.name).length;
+  return countCombinations(grid, [axis.name, ...separating]) / countCombinations(grid, separating);
 }
 
+/** Whether an axis has at least three numbers, and comparable points that a line can connect. */
+function isScale(sweep: DrawnSweep): boolean {
+  const values = sweep.results.grid.valuesOf(sweep.axis.name);
+  return values.length > 2 && values.every((value) => typeof value === 'number') && seriesLength(sweep) >= 2;
+}
+
+/** Whether bars over this axis show all that differs between them, and their series can be compared. */
+const groupsBars = (sweep: DrawnSweep): boolean =>
+  seriesLength(sweep) === sweep.results.grid.valuesOf(sweep.axis.name).length &&
+  couplingOf(sweep.axis.name, sweep.experiment, sweep.results).following.length === 0;
+
 /** The axis with most numbers, or else with most values; `undefined` if nothing varies. */
-export function mainAxis(results: Results): ReportColumn | undefined {
+export function mainAxis(experiment: Experiment, results: Results): ReportColumn | undefined {
   const count = ({ name }: ReportColumn): number => results.grid.valuesOf(name).length;
+  const rank = (axis: ReportColumn): number => Number(isScale({ axis, experiment, results }));
   return results.grid.axes
     .filter((axis) => count(axis) > 1)
-    .toSorted((a, b) => Number(isScale(b, results)) - Number(isScale(a, results)) || count(b) - count(a))[0];
+    .toSorted((a, b) => rank(b) - rank(a) || count(b) - count(a))[0];
 }
 
 /** A heatmap if there would be too many series. */
 export function chartOverAxes(y: ReportColumn, experiment: Experiment, results: Results): readonly ChartModel[] {
   const { grid } = results;
-  const x = mainAxis(results);
+  const x = mainAxis(experiment, results);
   if (!x || grid.nPoints > MOST_POINTS) return [];
   const isHidden = takenNames(experiment).has(y.name) && experiment.metrics.some(({ name }) => name === y.name);
   if (isHidden) return [];
-  const kind = isScale(x, results) ? 'line' : 'bar';
+  const given: DrawnSweep = { axis: x, experiment, results };
+  const kind = isScale(given) ? 'line' : 'bar';
+  const isOverRows = kind === 'bar' && !groupsBars(given);
+  const sweep = isOverRows ? overRows(given) : { ...given, results: withComparableSeries(results, experiment) };
+  const nSeries = grid.nPoints / (isOverRows ? countCombinations(grid, grid.companions(x.name)) : seriesLength(given));
   const places = grid.valuesOf(x.name);
-  const isFull = grid.nPoints / places.length > MOST_LINES || (kind === 'bar' && grid.nPoints > MOST_BARS);
+  const isFull = nSeries > MOST_LINES || (kind === 'bar' && grid.nPoints > MOST_BARS);
   const heights = results.finished.flatMap((run) => (run?.type === 'summary' ? (run.metrics[y.name] ?? []) : []));
-  if (isFull) return heatmapOf(x, y, scaleFor(heights), experiment, results);
+  if (isFull) return heatmapOf(given, y, scaleFor(heights));
   const isWide = kind === 'line' && scaleFor(places as number[]) === 'log';
   const args = {
-    x: figure(x),
+    x: figure(sweep.axis),
     y: figure(y),
     xScale: value(isWide ? 'log' : 'auto'),
     yScale: value(y.unit === 'B/s' ? 'linear' : scaleFor(heights)),
     band: value('ci95'),
   };
-  const chart: Chart = { kind, title: `${y.name} ${kind === 'line' ? 'over' : 'by'} ${x.name}`, args };
-  return [{ ...(createChart(chart, 0, results, experiment) as SeriesChartModel), isDefault: true }];
+  const chart: Chart = { kind, title: `${y.name} ${kind === 'line' ? 'over' : 'by'} ${sweep.axis.name}`, args };
+  const model = createChart(chart, 0, sweep.results, sweep.experiment) as SeriesChartModel;
+  return [{ ...model, x: { ...model.x, ...sweep.shown }, isDefault: true }];
 }
 
 export const figure = ({ name, unit }: ReportColumn): ChartArg => ({
@@ -56,21 +78,21 @@ export const figure = ({ name, unit }: ReportColumn): ChartArg => ({
 });
 export const value = (text: string): ChartArg => ({ is: 'value', value: text });
 
-/** Over `x` and the largest other axis. Further axes have their first value, which the title names. */
-function heatmapOf(
-  x: ReportColumn,
-  shown: ReportColumn,
-  scale: string,
-  experiment: Experiment,
-  results: Results,
-): readonly ChartModel[] {
-  const { grid } = results;
+/** Over the axis of the sweep and the largest other axis. Further axes have their first value, which the title names. */
+function heatmapOf(sweep: DrawnSweep, shown: ReportColumn, scale: string): readonly ChartModel[] {
+  const { grid } = sweep.results;
   const [y] = grid.axes
-    .filter(({ name }) => !grid.companions(x.name).includes(name))
+    .filter(({ name }) => !grid.companions(sweep.axis.name).includes(name))
     .toSorted((a, b) => grid.valuesOf(b.name).length - grid.valuesOf(a.name).length);
   if (!y) return [];
   const axis = ({ name, unit }: ReportColumn): ChartArg => ({ is: 'axis', name, unit });
-  const args = { x: axis(x), y: axis(y), value: figure(shown), scale: value(scale) };
-  const title = `${shown.name} by ${x.name} and ${y.name}`;
-  return [createChart({ kind: 'heatmap', title, args }, 0, results, experiment)];
+  const columns = withCellPerRow(sweep);
+  const rows = withCellPerRow({ experiment: columns.experiment, results: columns.results, axis: y });
+  const args = { x: axis(columns.axis), y: axis(rows.axis), value: figure(shown), scale: value(scale) };
+  const title = `${shown.name} by ${columns.axis.name} and ${rows.axis.name}`;
+  const model = createChart({ kind: 'heatmap', title, args }, 0, rows.results, rows.experiment) as HeatmapModel;
+  return [{ ...model, x: { ...model.x, ...columns.shown }, y: { ...model.y, ...rows.shown } }];
 }
+
+const withCellPerRow = (sweep: DrawnSweep): DrawnSweep =>
+  couplingOf(sweep.axis.name, sweep.experiment, sweep.results).separating.length > 0 ? overRows(sweep) : sweep;

@@ -2,6 +2,7 @@
 
 import type { Chart, ChartArg } from '../../api/plan.ts';
 import type { ChartModel, ChartPoint, HeatmapModel, ReportColumn, SeriesChartModel } from '../../api/report.ts';
+import { rowsOf } from '../../base/expr/axis-values.ts';
 import { byX, chartPlace, scaleFor, sweepScale } from '../../charts/build/series.ts';
 import { widened } from '../../charts/drawing/axis-limits.ts';
 import { joinFacets } from '../../charts/drawing/facets.ts';
@@ -75,10 +76,11 @@ function sensitivity(tuning: Tuning, curves: SeriesChartModel | undefined): Seri
   const max = goal.direction === 'minimize' && start > 0 ? BEYOND_START * start : Number.POSITIVE_INFINITY;
   const visible = all.map(({ y }) => y).filter((y) => y <= max);
   const isCut = visible.length > 0 && visible.length < all.length;
+  const repeatsRates = rate.axes.length > 1 && new Set(rowsOf(rate).map(([first]) => first)).size < rowsOf(rate).length;
   const byMethod: Chart = { kind: 'line', title: '', args: { series: axis(method) } };
   const plotOf = (title: string, results: Results): SeriesChartModel => ({
     // Trials from a range share no learning rate, so that a line would also jump with the other settings.
-    kind: range && settings.length > 1 ? 'scatter' : 'line',
+    kind: repeatsRates || (range && settings.length > 1) ? 'scatter' : 'line',
     title,
     x: { label: name, unit, scale, ...(from < to && { limits: { min: from, max: to } }) },
     y: { label: goal.label, unit: goal.unit, scale: scaleFor(visible), ...(isCut && { limits: { max } }) },

@@ -1,0 +1,104 @@
+/** Draws the corresponding charts of compared runs as one. */
+
+import type { ChartModel, ChartSeries, SeriesChartModel } from '../../runtime/api/report.ts';
+import { MOST_PATTERNS } from '../../runtime/charts/drawing/series-looks.ts';
+import type { ComparedRun } from './compared-runs.ts';
+import { isStack, joinStacks } from './join-stacks.ts';
+import { freeLook } from './run-looks.ts';
+
+/** The chart with the index `place` in the report of a run. */
+export interface ChartOfRun {
+  readonly run: ComparedRun;
+  readonly place: number;
+  readonly model: ChartModel;
+}
+
+const isJoinable = (model: ChartModel): model is SeriesChartModel =>
+  model.kind !== 'heatmap' && !model.isStacked && !model.contours && !model.networks;
+
+/** Charts with the same axes form a group. Those that cannot be drawn over each other, such as heatmaps, stay alone. */
+export function chartGroups(runs: readonly ComparedRun[]): readonly (readonly ChartOfRun[])[] {
+  const groups = new Map<string, ChartOfRun[]>();
+  for (const run of runs) {
+    for (const [place, model] of run.report.charts.entries()) {
+      const { kind, x, y, facets } = model;
+      const axes = [kind, x.label, x.unit, y.label, y.unit, facets?.plots.map(({ value }) => value)];
+      let key = isJoinable(model) || isStack(model) ? JSON.stringify([isStack(model), axes]) : run.id;
+      while (groups.get(key)?.at(-1)?.run === run) key += '+';
+      groups.set(key, [...(groups.get(key) ?? []), { run, place, model }]);
+    }
+  }
+  return [...groups.values()];
+}
+
+export function joinCharts(group: readonly ChartOfRun[]): ChartModel {
+  const models = group.map(({ model }) => model);
+  if (models.length > 1 && models.every(isStack))
+    return joinStacks(
+      models,
+      group.map(({ run }) => run.name),
+    );
+  if (!models.every(isJoinable)) return { ...models[0], title: `${group[0].run.name}: ${models[0].title}` };
+  const series = joinSeries(
+    models,
+    group.map(({ run }) => run),
+  );
+  const axisOf = (side: 'x' | 'y') => {
+    const { limits: _, ...axis } = models[0][side];
+    const isPositive = series.every(({ points }) => points.every((point) => Number(point[side]) > 0));
+    const logs = models.filter((model) => model[side].scale === 'log');
+    const isLog = logs.length === models.length || (logs.length > 0 && isPositive);
+    return { ...axis, scale: isLog ? 'log' : 'linear' } as const;
+  };
+  const incomplete = group
+    .flatMap(({ run, model }) => (model.incomplete ? `${run.name}: ${model.incomplete}` : []))
+    .join('; ');
+  const isAlike = new Set(models.map((model) => model.caption)).size === 1;
+  const caption = isAlike
+    ? models[0].caption
+    : group.flatMap(({ run, model }) => (model.caption ? `${run.name}: ${model.caption}` : [])).join(' ');
+  const { kind, title, facets, isDefault, isPlane } = models[0];
+  return {
+    kind,
+    title,
+    x: axisOf('x'),
+    y: axisOf('y'),
+    series,
+    isDefault,
+    isPlane,
+    facets: facets && {
+      axis: facets.axis,
+      plots: facets.plots.map((plot) => ({ title: plot.title, value: plot.value })),
+    },
+    ...(models.some(({ hasBounds }) => hasBounds) && { hasBounds: true }),
+    ...(models.some(({ comparesEngines }) => comparesEngines) && { comparesEngines: true }),
+    ...(caption && { caption }),
+    ...(incomplete && { incomplete }),
+    ...(models.some(({ unfinished }) => unfinished) && { unfinished: 'some' }),
+  };
+}
+
+/** A run has one colour, and its series differ in their dashes. If these are too few, each series has its own colour. */
+function joinSeries(models: readonly SeriesChartModel[], runs: readonly ComparedRun[]): readonly ChartSeries[] {
+  // An arrival depends on the other series of its chart.
+  const contentOf = (one: ChartSeries): string => JSON.stringify({ ...one, arrival: undefined });
+  const contents = models.map((model) => new Set(model.series.map(contentOf)));
+  const namesByRun = models.map(({ series }) => [...new Set(series.flatMap(({ name, role }) => (role ? [] : name)))]);
+  const names = [...new Set(namesByRun.flat())];
+  const hasDashes = namesByRun.every((own) => own.length <= MOST_PATTERNS);
+  const sharedLook = freeLook(runs.map(({ look }) => look));
+  return models.flatMap((model, i) =>
+    model.series.flatMap((one) => {
+      // A baseline that has not changed is drawn once.
+      const content = contentOf(one);
+      const isShared = models.length > 1 && contents.every((all) => all.has(content));
+      if (isShared && i > 0) return [];
+      const { name: owner, look: colour } = isShared ? { name: 'each run', look: sharedLook } : runs[i];
+      if (one.role) return isShared ? one : { ...one, name: `${owner}: ${one.name}` };
+      const name = names.length === 1 && !isShared ? owner : `${owner}: ${one.name}`;
+      const dashed = names.length <= MOST_PATTERNS ? names : namesByRun[i];
+      const pattern = names.length === 1 ? colour : dashed.indexOf(one.name);
+      return { ...one, name, ...(hasDashes && { runLook: { colour, pattern } }) };
+    }),
+  );
+}
