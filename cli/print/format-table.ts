@@ -2,10 +2,10 @@
  * A report as a table. A column with values of similar size has one unit in its head; otherwise each cell has its own.
  */
 
-import type { Cell, ExperimentReport, ReportColumn } from '../../runtime/api/report.ts';
+import type { Cell, ExperimentReport } from '../../runtime/api/report.ts';
 import { bestUnit, formatNumber, shownUnit } from '../../runtime/base/units/format.ts';
 import { boundIn, markBound, withBounds } from '../../runtime/charts/tables/bound-marks.ts';
-import { cellText, intervalIn } from '../../runtime/charts/tables/seed-means.ts';
+import { cellText, intervalIn, type ShownColumn, withUnitSystems } from '../../runtime/charts/tables/seed-means.ts';
 import { COLUMN_FRAME, type DrawnColumn, drawTable, widthOf } from './draw-table.ts';
 
 /** Largest ratio of the values of a column with one unit: with four digits, the smallest value still has one. */
@@ -23,7 +23,7 @@ export function formatTable(
   { colors, width = Number.POSITIVE_INFINITY }: TableOptions,
 ): string {
   const { axes, metrics, rows } = withBounds(report);
-  const columns = [...axes, ...metrics].map((column) => formatColumn(column, rows));
+  const columns = [...axes, ...withUnitSystems(metrics, rows)].map((column) => formatColumn(column, rows));
   const [shown, hidden] = fitting(columns, width);
   const names = hidden.map((column) => column.name).join(', ');
   return `${drawTable(shown, rows.length, colors)}${names && `too wide to show: ${names}\n`}`;
@@ -65,7 +65,7 @@ interface TableColumn extends DrawnColumn {
   readonly name: string;
 }
 
-function formatColumn(column: ReportColumn, rows: ExperimentReport['rows']): TableColumn {
+function formatColumn(column: ShownColumn, rows: ExperimentReport['rows']): TableColumn {
   const { name } = column;
   const unit = shownUnit(column);
   const cells = rows.map((row) => row[name] ?? null);

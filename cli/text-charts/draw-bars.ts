@@ -3,8 +3,9 @@
 import stringWidth from 'string-width';
 import type { SeriesChartModel } from '../../runtime/api/report.ts';
 import { axisTitle } from '../../runtime/base/units/axis-format.ts';
-import { formatQuantity, shownUnit } from '../../runtime/base/units/format.ts';
+import { commonUnit, formatQuantity } from '../../runtime/base/units/format.ts';
 import { drawnAxes } from '../../runtime/charts/drawing/drawn-axes.ts';
+import { isOmitted } from '../../runtime/charts/drawing/log-scale.ts';
 import type { Paint } from './inks.ts';
 
 const WIDEST = 100;
@@ -19,7 +20,11 @@ export function drawBars(model: SeriesChartModel, width: number, paint: Paint): 
   const short = (name: string) => (stringWidth(name) > LONGEST_NAME ? `${name.slice(0, LONGEST_NAME - 1)}…` : name);
   const names = (isSingle ? groups.map(nameOfGroup) : series.map(({ name }) => name)).map(short);
   const nameWidth = names.reduce((most, name) => Math.max(most, stringWidth(name)), 0);
-  const figures = points.map((point) => formatQuantity(point.y, shownUnit(y)));
+  const unit = commonUnit(
+    y,
+    points.map((point) => point.y),
+  );
+  const figures = points.map((point) => formatQuantity(point.y, unit));
   const figureWidth = figures.reduce((most, figure) => Math.max(most, stringWidth(figure)), 0);
   const room = Math.max(10, Math.min(WIDEST, width) - nameWidth - figureWidth - 5);
   const share = shares(
@@ -39,7 +44,8 @@ export function drawBars(model: SeriesChartModel, width: number, paint: Paint): 
       const text = short(isSingle ? nameOfGroup(group) : name);
       const label = `${' '.repeat(nameWidth - stringWidth(text))}${text}`;
       if (!point) return `  ${label} – ${isLate ? 'not reached' : 'no value'}`;
-      return `  ${label} ${paint(bar(share(point.y) * room), index)} ${formatQuantity(point.y, shownUnit(y))}`;
+      const mark = isOmitted(point.y, y) ? ' ' : paint(bar(share(point.y) * room), index);
+      return `  ${label} ${mark} ${formatQuantity(point.y, unit)}`;
     });
     return isSingle ? bars : [`${axisTitle(x)} = ${nameOfGroup(group)}`, ...bars];
   });
@@ -56,9 +62,9 @@ function bar(length: number): string {
  * are visible.
  */
 function shares(values: readonly number[], scale: 'linear' | 'log'): (value: number) => number {
-  const largest = values.reduce((a, b) => Math.max(a, Math.abs(b)), 0);
+  const largest = values.reduce((a, b) => Math.max(a, scale === 'log' ? b : Math.abs(b)), 0);
   if (scale === 'linear') return (value) => (largest > 0 ? Math.abs(value) / largest : 0);
-  const smallest = values.reduce((a, b) => Math.min(a, b), largest);
+  const smallest = values.reduce((a, b) => (b > 0 ? Math.min(a, b) : a), largest);
   const from = Math.log(smallest / 2);
-  return (value) => (Math.log(value) - from) / (Math.log(largest) - from);
+  return (value) => (value === 0 ? 0 : (Math.log(value) - from) / (Math.log(largest) - from));
 }

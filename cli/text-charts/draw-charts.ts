@@ -9,7 +9,7 @@ import type { Answer, ChartModel } from '../../runtime/api/report.ts';
 import { answerBelow } from '../../runtime/charts/drawing/answer.ts';
 import { withinLimits } from '../../runtime/charts/drawing/axis-limits.ts';
 import { FORMS } from '../../runtime/charts/drawing/chart-forms.ts';
-import { chartNote } from '../../runtime/charts/drawing/chart-note.ts';
+import { chartNote, plotNote } from '../../runtime/charts/drawing/chart-note.ts';
 import { facetsOf, heatmapsOf } from '../../runtime/charts/drawing/facets.ts';
 import { labelledSeries, withChosen } from '../../runtime/charts/drawing/series-looks.ts';
 import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
@@ -57,10 +57,10 @@ export const drawChartAlone = (chart: ChartModel, { colors, width }: TextOptions
 /** The sentences of a caption about marks that text does not have. */
 const NOT_DRAWN = /(?:^| )(?:Bands|Error bars|Open circles) [^.]*\./g;
 
-function linesOf(chart: ChartModel, width: number, paint: Paint): readonly string[] {
+function linesOf(chart: ChartModel, width: number, paint: Paint, noteOf = chartNote): readonly string[] {
   // Bars mark the places that were not reached themselves.
   const isBars = chart.kind !== 'heatmap' && FORMS[chart.kind].isGrouped;
-  const note = unicodeText(chartNote(isBars ? { ...chart, unreached: undefined } : chart)).replace(NOT_DRAWN, '');
+  const note = unicodeText(noteOf(isBars ? { ...chart, unreached: undefined } : chart)).replace(NOT_DRAWN, '');
   return [
     ...plotLines(withPlainTexts(chart), width, paint),
     ...wrappedText(plainText(note), width - 2, stringWidth).map((line) => `  ${line}`),
@@ -70,7 +70,11 @@ function linesOf(chart: ChartModel, width: number, paint: Paint): readonly strin
 function plotLines(chart: ChartModel, width: number, paint: Paint): readonly string[] {
   if (chart.facets) {
     const plots = chart.kind === 'heatmap' ? heatmapsOf(chart) : facetsOf(chart);
-    return plots.flatMap((plot) => ['', `  ${plainText(unicodeText(plot.title))}`, ...linesOf(plot, width, paint)]);
+    return plots.flatMap((plot) => [
+      '',
+      `  ${plainText(unicodeText(plot.title))}`,
+      ...linesOf(plot, width, paint, plotNote),
+    ]);
   }
   if (chart.kind === 'heatmap')
     return chart.summary ? drawSummary(summaryTable(chart, chart.summary)) : drawField(chart, width);

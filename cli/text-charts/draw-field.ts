@@ -2,9 +2,10 @@
 import stringWidth from 'string-width';
 import type { ChartModelAxis, HeatmapModel, SeriesChartModel } from '../../runtime/api/report.ts';
 import { axisTitle } from '../../runtime/base/units/axis-format.ts';
-import { formatQuantity, shownUnit } from '../../runtime/base/units/format.ts';
+import { distinctLabels } from '../../runtime/base/units/distinct-digits.ts';
+import { commonUnit, shownUnit } from '../../runtime/base/units/format.ts';
 import { colourScale } from '../../runtime/charts/drawing/colour-scale.ts';
-import { groupLabel } from '../../runtime/charts/drawing/drawn-axes.ts';
+import { isOmitted } from '../../runtime/charts/drawing/log-scale.ts';
 import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
 
 const SHADES = ['·', '░', '▒', '▓', '█'];
@@ -16,7 +17,7 @@ export type Field = Pick<HeatmapModel, 'x' | 'y' | 'value' | 'cells'>;
 
 /** The grid of values behind contours; `undefined` if the chart does not contain it. */
 export function fieldOf({ x, y, contours }: SeriesChartModel): Field | undefined {
-  const heights = contours?.heights;
+  const heights = contours?.heights?.filter(([right, up]) => !isOmitted(right, x) && !isOmitted(up, y));
   if (!contours || !heights) return undefined;
   const ascending = (values: readonly number[]) => [...new Set(values)].sort((a, b) => a - b);
   const xs = ascending(heights.map(([right]) => right));
@@ -26,13 +27,14 @@ export function fieldOf({ x, y, contours }: SeriesChartModel): Field | undefined
   return { x: { ...x, values: xs }, y: { ...y, values: ys }, value: contours.value, cells };
 }
 
-export function drawField({ x, y, value, cells }: Field, width: number): string[] {
-  const { range, share } = colourScale({ value, cells });
+export function drawField(field: Field, width: number): string[] {
+  const { x, y, value, cells } = field;
+  const { range = [], share, hasZero } = colourScale(field);
   const shade = (cell: number | null): string => {
     const at = share(cell);
     return at === undefined ? ' ' : SHADES[Math.min(SHADES.length - 1, Math.floor(at * SHADES.length))];
   };
-  const labels = y.values.map((at) => groupLabel(at, shownUnit(y)));
+  const labels = distinctLabels(y.values, shownUnit(y));
   const margin = labels.reduce((most, label) => Math.max(most, stringWidth(label)), 0);
   const room = Math.min(WIDEST, width) - margin - 3;
   const size = Math.max(1, Math.min(6, Math.floor(room / Math.max(1, x.values.length))));
@@ -45,17 +47,16 @@ export function drawField({ x, y, value, cells }: Field, width: number): string[
   if (y.values.every((at) => typeof at === 'number')) rows.reverse();
   const blank = ' '.repeat(margin + 1);
   const columns = size * x.values.length;
-  const [first = '', last = ''] = [x.values[0], x.values.at(-1)].map((at) => groupLabel(at ?? '', shownUnit(x)));
+  const [first = '', last = ''] = distinctLabels([x.values[0] ?? '', x.values.at(-1) ?? ''], shownUnit(x));
   const gap = Math.max(1, columns - stringWidth(first) - stringWidth(last));
+  const ends = [...new Set(range)];
+  const ramp = distinctLabels(ends, commonUnit(value, ends)).map((label, i) => `${shade(ends[i])} ${label}`);
+  const key = [hasZero && `${shade(0)} 0`, ramp.join(' to ')].filter(Boolean).join(', ');
   return [
     `${blank}${titleOf(y)}`,
     ...rows,
     `${blank}└${'─'.repeat(columns)}`,
     `${blank} ${first}${' '.repeat(gap)}${last}   ${titleOf(x)}`,
-    ...(range
-      ? [
-          `  ${titleOf(value)}: ${SHADES[0]} ${formatQuantity(range[0], shownUnit(value))} to ${SHADES[SHADES.length - 1]} ${formatQuantity(range[1], shownUnit(value))}`,
-        ]
-      : []),
+    ...(key ? [`  ${titleOf(value)}: ${key}`] : []),
   ];
 }

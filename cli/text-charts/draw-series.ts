@@ -5,6 +5,8 @@ import { chartScale } from '../../runtime/base/units/chart-scale.ts';
 import { FORMS } from '../../runtime/charts/drawing/chart-forms.ts';
 import { clipped } from '../../runtime/charts/drawing/clip-shapes.ts';
 import { drawnAxes } from '../../runtime/charts/drawing/drawn-axes.ts';
+import { segmentsOf } from '../../runtime/charts/drawing/log-scale.ts';
+import type { Point } from '../../runtime/charts/drawing/shape.ts';
 import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
 import { createDots, type Dots } from './dots.ts';
 import { letterOf, type Paint, PLAIN } from './inks.ts';
@@ -18,16 +20,16 @@ const LABEL_ROOM = 12;
 
 export function drawSeries(model: SeriesChartModel, width: number, paint: Paint): string[] {
   const { series, verticals = [] } = model;
-  const points = series.flatMap((one) => one.points);
-  const { groups: names, labelOf, heightOf, xs, titles } = drawnAxes(model);
+  // Text has no bands, so they take no room.
+  const bare = series.map((one) => ({ ...one, points: one.points.map(({ x, y }) => ({ x, y })) }));
+  const axes = drawnAxes({ ...model, series: bare });
+  const { groups: names, labelOf, heightOf, xs, ys, zero, titles } = axes;
   const { fromZero, isConnected } = FORMS[model.kind];
-  const positionOf = (x: number | string) => names?.indexOf(x) ?? (x as number);
-  const y = chartScale(model.y, model.y.range ?? points.map((point) => heightOf(point.y)), {
-    fromZero: fromZero && !model.y.range,
-  });
+  const positionOf = (x: number | string) => names?.indexOf(x) ?? axes.positionOf(x as number);
+  const y = chartScale(model.y, model.y.range ?? ys, { fromZero: fromZero && !model.y.range, zero: zero.y });
   const x = names
     ? chartScale({ ...model.x, unit: '', scale: 'linear' }, [...names.keys()])
-    : chartScale(model.x, model.x.range ?? xs);
+    : chartScale(model.x, model.x.range ?? xs, { zero: zero.x });
   const yTicks = y.ticks(5);
   const margin = yTicks.reduce((most, { label }) => Math.max(most, stringWidth(label)), 0);
   const columns = Math.max(20, Math.min(WIDEST, width) - margin - 3);
@@ -37,13 +39,16 @@ export function drawSeries(model: SeriesChartModel, width: number, paint: Paint)
     (1 - y.share(heightOf(up))) * (dots.height - 1),
   ];
   for (const line of verticals) {
-    const share = x.share(line.before === undefined ? line.x : positionOf(line.before) - 0.5);
+    const share = x.share(line.before === undefined ? axes.positionOf(line.x) : positionOf(line.before) - 0.5);
     if (share < 0 || share > 1) continue;
     const right = share * (dots.width - 1);
     dots.line([right, 0], [right, dots.height - 1], PLAIN, 3);
   }
   // Draws the first series last, so that it is on top.
-  for (const [index, one] of [...series.entries()].reverse()) drawOne(dots, one, index, isConnected === true, at);
+  for (const [index, one] of [...series.entries()].reverse()) {
+    const lines = segmentsOf(one.points, model).map((segment) => segment.map((point) => at(point.x, point.y)));
+    drawOne(dots, one, index, isConnected === true, lines);
+  }
 
   const xTicks = names
     ? names.map((name, i) => ({ label: labelOf(name), share: x.share(i) }))
@@ -67,15 +72,16 @@ export function drawSeries(model: SeriesChartModel, width: number, paint: Paint)
 
 function drawOne(
   dots: Dots,
-  { points, role }: ChartSeries,
+  { role }: ChartSeries,
   index: number,
   isLine: boolean,
-  at: (x: number | string, y: number) => readonly [number, number],
+  lines: readonly (readonly Point[])[],
 ): void {
-  const places = points.map((point) => at(point.x, point.y));
+  const places = lines.flat();
+  for (const line of lines) if (line.length === 1) dots.dot(...line[0], index);
   if (role === 'reference' || (isLine && role === undefined)) {
     const area = { x: -0.25, y: -0.25, width: dots.width - 0.5, height: dots.height - 0.5 };
-    for (const line of clipped([{ lines: [places] }], area).flatMap((shape) => ('lines' in shape ? shape.lines : []))) {
+    for (const line of clipped([{ lines }], area).flatMap((shape) => ('lines' in shape ? shape.lines : []))) {
       for (let i = 1; i < line.length; i++) dots.line(line[i - 1], line[i], index, role ? 3 : 1);
     }
   }

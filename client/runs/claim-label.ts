@@ -19,7 +19,7 @@ const MARKS: Readonly<Record<Verdict, string>> = { passed: '✓', failed: '✗',
 export function claimLabel(claim: ClaimResult): ClaimLabel {
   const verdict = claim.passed === null ? 'undecided' : claim.passed ? 'passed' : 'failed';
   // With more digits than in the line, because a claim can fail by little.
-  const exact = measuredText(claim, (value, unit) => formatQuantity(value, unit, 8));
+  const exact = measuredText(claim, (value, unit, digits) => formatQuantity(value, unit, Math.max(8, digits)));
   const figure = claim.measured === null ? verdict : `measured ${measuredText(claim)}`;
   const sentences = [exact ? `measured \`${exact}\`` : '', claim.detail].filter((sentence) => sentence !== '');
   const noise = claim.nWithinNoise ? ', within the noise' : '';

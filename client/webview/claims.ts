@@ -2,7 +2,7 @@
 
 import type { ClaimResult } from '../../runtime/api/report.ts';
 import { measuredText } from '../../runtime/base/units/measured-text.ts';
-import { exactCell, readableCell } from '../../runtime/charts/drawing/format-cell.ts';
+import { exactCell } from '../../runtime/charts/drawing/format-cell.ts';
 import type { FromPanel } from '../messages.ts';
 import { element, prose } from './element.ts';
 
@@ -58,7 +58,7 @@ function verdictOf(claim: ClaimResult, final: boolean): keyof typeof VERDICTS {
 function measured(claim: ClaimResult): (Node | string)[] {
   if (claim.measured === null) return [];
   const title = measuredText({ ...claim, shownAs: undefined }, (value, unit) => exactCell(value, unit) ?? '');
-  const figure = element('strong', { class: 'measured', title }, measuredText(claim, readableCell));
+  const figure = element('strong', { class: 'measured', title }, measuredText(claim));
   return ['measured ', figure, claim.detail === '' ? '' : ' · '];
 }
 

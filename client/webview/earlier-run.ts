@@ -60,6 +60,7 @@ export function withEarlier(chart: ChartModel, then: ChartModel | undefined): Ch
       role: 'earlier',
       points: series.points,
       ...(series.facet !== undefined && { facet: series.facet }),
+      ...(series.bandLimits && { bandLimits: series.bandLimits }),
       earlierName: series.name,
       like: like < 0 ? then.series.indexOf(series) : like,
     };

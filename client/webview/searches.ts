@@ -5,7 +5,7 @@
 
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { answersOfSearches, type SearchAnswer, statesBestPoint } from '../../runtime/charts/drawing/search-answer.ts';
-import { cellText } from '../../runtime/charts/tables/seed-means.ts';
+import { cellText, withUnitSystems } from '../../runtime/charts/tables/seed-means.ts';
 import type { FromPanel } from '../messages.ts';
 import { element, prose } from './element.ts';
 import { createFold, type FoldState } from './fold.ts';
@@ -44,8 +44,9 @@ export function createSearches(post: (message: FromPanel) => void, folds: FoldSt
 
 function detailsOf({ mattered, tried, columns, rows }: SearchAnswer): readonly Node[] {
   const head = columns.map(({ name }) => element('th', { scope: 'col' }, name));
+  const shown = withUnitSystems(columns, rows);
   const lines = rows.map((row) =>
-    element('tr', {}, ...columns.map((column) => element('td', {}, cellText(row, column)))),
+    element('tr', {}, ...shown.map((column) => element('td', {}, cellText(row, column)))),
   );
   const table = element('table', {}, element('thead', {}, element('tr', {}, ...head)), element('tbody', {}, ...lines));
   const next = element('div', { class: 'scroller', tabindex: 0, role: 'region', 'aria-label': 'Best points' }, table);

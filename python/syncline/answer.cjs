@@ -16,9 +16,9 @@ const functions = {
     return reports.map((report) => ({
       ...report,
       charts: report.charts.map(library.chartSvg),
-      expectations: report.expectations.map(({ measured, unit, shownAs, ...claim }) => ({
+      expectations: report.expectations.map(({ measured, unit, shownAs, digits, ...claim }) => ({
         ...claim,
-        measured: measured === null ? null : library.formatQuantity(measured, shownAs ?? unit),
+        measured: measured === null ? null : library.formatQuantity(measured, shownAs ?? unit, digits),
       })),
     }));
   },

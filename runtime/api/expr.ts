@@ -22,6 +22,8 @@ export type Expr =
       readonly left: Expr;
       readonly right: Expr;
       readonly unit?: string;
+      /** Set by reports on a comparison for which numbers that differ only by rounding are equal. */
+      readonly isTolerant?: true;
     }
   /** `runtime/base/expr/call-names.ts` describes `fn`. */
   | {

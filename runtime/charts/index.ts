@@ -1,4 +1,6 @@
 /** `syncline/plugin/charts`: series, axes and files of charts. */
+
+export { equalWithinRounding } from '../base/numbers/rounding.ts';
 export {
   BAND_PARAM,
   CAPTION_PARAM,

@@ -3,15 +3,17 @@
  * value on the left of the comparison that decides.
  */
 
-import type { Expr, Value } from '../api/expr.ts';
+import type { BinaryOperator, Expr, Value } from '../api/expr.ts';
 import type { Column } from '../api/plan.ts';
 import type { SeedDifference } from '../api/report.ts';
 import { asBoolean, EvaluationError, evaluate } from '../base/expr/evaluate.ts';
+import { OPERATORS } from '../base/expr/operators.ts';
 import { type Missing, NoValue, type PointScope } from '../base/expr/point-scope.ts';
 import { sameValue } from '../base/expr/same-value.ts';
+import { compareTolerantly } from '../base/expr/tolerant.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import type { DifferenceAt } from './seed-noise.ts';
-import { decidingSides } from './statistics/bounds.ts';
+import { type Comparison, decidingSides, holdsFor } from './statistics/bounds.ts';
 
 export type Assessment =
   | {
@@ -21,7 +23,9 @@ export type Assessment =
       readonly margin: number;
       /** Left side of the deciding comparison; `null` if it has no finite number. */
       readonly measured: number | null;
-      /** Right side of that comparison, unless it is constant. */
+      /** Right side of that comparison. */
+      readonly limit?: number;
+      /** The same, unless it is constant. */
       readonly against?: number;
       readonly unit: string;
       /** Left sides of the other comparisons of an `and` or `or`. */
@@ -48,6 +52,7 @@ export type Known = Extract<Assessment, { known: true }>;
 
 export interface Amount {
   readonly value: number;
+  readonly limit: number | undefined;
   readonly unit: string;
 }
 
@@ -78,7 +83,7 @@ function byBounds(
   if (!missing.isLost || condition.op !== 'binary' || !isComparison(condition.operator)) return undefined;
   const sides = decidingSides(condition, scope);
   if (!sides) return undefined;
-  const found = compareSides(condition.operator, ...sides, condition.unit ?? '');
+  const found = compareSides(condition, ...sides);
   const isShown = Number.isFinite(sides[1]) && namesIn(condition.right).size > 0;
   // The recorded costs are lower bounds for each seed, so their noise is the noise of the bound.
   const difference = differenceAt?.(condition, scope.index);
@@ -113,7 +118,7 @@ function assessKnown(
       const missing = scope.firstMissing(right, left);
       if (missing) return byBounds(condition, scope, missing, differenceAt) ?? undecided(missing);
       const limit = evaluate(right, scope);
-      const found = compareSides(operator, evaluate(left, scope), limit, condition.unit ?? '');
+      const found = compareSides(condition, evaluate(left, scope), limit);
       const isShown = typeof limit === 'number' && Number.isFinite(limit) && namesIn(right).size > 0;
       const shown = isShown ? { ...found, against: limit } : found;
       const isOrder = operator !== '==' && found.measured !== null;
@@ -151,46 +156,35 @@ function both(a: Assessment, b: Assessment): Assessment {
   return !a.known && a.reason === 'pending' ? a : b;
 }
 
-function figuresOf({ measured, unit, others = [] }: Known): readonly Amount[] {
-  return measured === null ? others : [{ value: measured, unit }, ...others];
+function figuresOf({ measured, limit, unit, others = [] }: Known): readonly Amount[] {
+  return measured === null ? others : [{ value: measured, limit, unit }, ...others];
 }
 
 function negate(a: Assessment): Assessment {
   return a.known ? { ...a, holds: !a.holds, margin: -a.margin } : a;
 }
 
-const COMPARISONS = ['<', '<=', '>', '>=', '==', '!='] as const;
-type Comparison = (typeof COMPARISONS)[number];
+const isComparison = (operator: BinaryOperator): boolean => OPERATORS[operator]?.isComparison === true;
 
-const isComparison = (operator: string): operator is Comparison => COMPARISONS.includes(operator as Comparison);
-
-function compareSides(operator: Comparison, left: Value, right: Value, unit: string): Known {
+function compareSides(comparison: Comparison, left: Value, right: Value): Known {
+  const { operator, isTolerant, unit = '' } = comparison;
   if (typeof left !== 'number' || typeof right !== 'number') {
-    return yesOrNo(sameValue(left, right) === (operator === '=='));
+    return yesOrNo(
+      isTolerant ? compareTolerantly(operator, left, right) : sameValue(left, right) === (operator === '=='),
+    );
   }
+  const holds = holdsFor(comparison, [left, right]);
   const scale = Math.max(Math.abs(left), Math.abs(right)) || 1;
-  const above = (left - right) / scale;
-  const [holds, margin] = verdict(operator, left, right, above);
-  const measured = Number.isFinite(left) ? left : null;
+  const distance = marginOf(operator, (left - right) / scale);
   // Infinite values have no relative distance.
-  return { known: true, holds, margin: Number.isNaN(margin) ? yesOrNoMargin(holds) : margin, measured, unit };
+  const margin = Number.isNaN(distance) ? yesOrNoMargin(holds) : distance;
+  return { known: true, holds, margin, measured: Number.isFinite(left) ? left : null, limit: right, unit };
 }
 
-function verdict(operator: Comparison, left: number, right: number, above: number): readonly [boolean, number] {
-  switch (operator) {
-    case '<':
-      return [left < right, -above];
-    case '<=':
-      return [left <= right, -above];
-    case '>':
-      return [left > right, above];
-    case '>=':
-      return [left >= right, above];
-    case '==':
-      return [left === right, -Math.abs(above)];
-    case '!=':
-      return [left !== right, Math.abs(above)];
-  }
+function marginOf(operator: BinaryOperator, above: number): number {
+  if (operator === '==') return -Math.abs(above);
+  if (operator === '!=') return Math.abs(above);
+  return operator.startsWith('<') ? -above : above;
 }
 
 function yesOrNo(holds: boolean): Known {

@@ -23,6 +23,7 @@ import { valueHeadings } from '../charts/drawing/short-labels.ts';
 import { COLUMN_WIDTHS } from '../charts/files/figure-size.ts';
 import { networkDetail } from '../charts/network/network-detail.ts';
 import { CHART_KINDS } from '../plugins/chart-kinds.ts';
+import { withBandLimits } from './band-limits.ts';
 import { distinguishingAxes, type Group, groupsOf, PLACE } from './chart-groups.ts';
 import { networksIn, noteOnBisection, withNetworkColumns } from './chart-networks.ts';
 import { type SampledOver, sampledOver, samplesOf, withStoredCurves } from './chart-samples.ts';
@@ -89,7 +90,7 @@ export function createChart(chart: Chart, place: number, results: Results, exper
           figureCaption(model, { groups, curves, pointsRead, band: values.band }, results)) ||
         undefined;
   const annotated: ChartModel = {
-    ...model,
+    ...withBandLimits(model, chart, groups, results),
     ...(caption !== undefined && { caption }),
     ...(incomplete && { incomplete }),
     ...(ofBounds && { hasBounds: true }),

@@ -6,7 +6,8 @@ import type { Expr } from '../api/expr.ts';
 import type { Chart, ChartArg, Experiment, Figure } from '../api/plan.ts';
 import { type ChartModel, SEARCH_RUNS, type SeriesChartModel } from '../api/report.ts';
 import { drawnFigures } from '../base/expr/chart-title.ts';
-import { byX, fitsScale } from '../charts/build/series.ts';
+import { byX } from '../charts/build/series.ts';
+import { isDrawn } from '../charts/drawing/log-scale.ts';
 import { CHART_KINDS } from '../plugins/chart-kinds.ts';
 import { createChart } from './charts.ts';
 import { chartLineOf, isHistory } from './default-charts/chart-line.ts';
@@ -77,13 +78,12 @@ function withoutLine(model: SeriesChartModel, choice: ChartChoice, view: View): 
 /** The same points in another form or on other scales. */
 function restyled(model: SeriesChartModel, choice: ChartChoice): SeriesChartModel {
   const { kind = model.kind, xScale = model.x.scale, yScale = model.y.scale } = choice;
-  const series = model.series.map((one) => {
-    const points = one.points.filter(({ x, y }) => fitsScale(x, xScale) && (y === 0 || fitsScale(y, yScale)));
-    return { ...one, points: kind === model.kind ? points : points.sort(byX) };
-  });
-  const isEmpty = !series.some(({ points }) => points.some(({ y }) => fitsScale(y, yScale)));
-  const note = isEmpty && (xScale === 'log' || yScale === 'log') && { note: NOTHING_ABOVE_0 };
-  return { ...model, ...note, kind, x: { ...model.x, scale: xScale }, y: { ...model.y, scale: yScale }, series };
+  const series =
+    kind === model.kind ? model.series : model.series.map((one) => ({ ...one, points: one.points.toSorted(byX) }));
+  const chart = { ...model, kind, x: { ...model.x, scale: xScale }, y: { ...model.y, scale: yScale }, series };
+  const points = series.flatMap((one) => one.points);
+  const isOmitted = points.length > 0 && !points.some((point) => isDrawn(point, chart));
+  return isOmitted ? { ...chart, note: NOTHING_ABOVE_0 } : chart;
 }
 
 function chosenChart(written: Chart, choice: ChartChoice | ChartLine['args'], experiment: Experiment): Chart {

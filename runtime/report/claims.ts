@@ -8,8 +8,11 @@ import type { Claim, Column, Place } from '../api/plan.ts';
 import type { ClaimResult } from '../api/report.ts';
 import type { AxisValue } from '../api/run.ts';
 import type { Missing, PointScope } from '../base/expr/point-scope.ts';
+import { withTolerance } from '../base/expr/tolerant.ts';
 import { namesIn } from '../base/expr/walk.ts';
-import { formatQuantity } from '../base/units/format.ts';
+import { equalWithinRounding } from '../base/numbers/rounding.ts';
+import { distinctDigits } from '../base/units/distinct-digits.ts';
+import { commonSystem, DIGITS, formatQuantity } from '../base/units/format.ts';
 import { type Assessment, assess, type Known, worse } from './assess.ts';
 import { assessAtEnds, hasRanges } from './ends-of-ranges.ts';
 import { freeAxes } from './free-axes.ts';
@@ -59,8 +62,10 @@ export function judge(written: Claim, results: Results, columns: readonly Column
     passed: holds,
     measured,
     unit,
+    ...precisionOf(assessment),
     detail: [
       detail,
+      failsAsEqual(assessment) && 'both sides are equal up to rounding errors',
       ...aboutRanges(assessment),
       ...(isUntested ? ['one seed cannot show significance'] : noise),
       bound,
@@ -75,9 +80,29 @@ export function judge(written: Claim, results: Results, columns: readonly Column
   };
 }
 
+/** A value close to its limit gets more digits, and the limit's system of units. */
+function precisionOf({
+  measured,
+  limit,
+  unit,
+}: Pick<Known, 'measured' | 'limit' | 'unit'>): Pick<ClaimResult, 'digits' | 'shownAs'> {
+  const digits = distinctDigits([measured, limit], unit);
+  if (digits === DIGITS) return {};
+  const system = commonSystem([limit], unit);
+  return { digits, ...((system === 'GB' || system === 'GiB/s') && { shownAs: system }) };
+}
+
+function sideText(side: number, comparison: Pick<Known, 'measured' | 'limit' | 'unit'>): string {
+  const { digits, shownAs } = precisionOf(comparison);
+  return formatQuantity(side, shownAs ?? comparison.unit, digits);
+}
+
+const failsAsEqual = ({ holds, measured, limit = Number.NaN }: Known): boolean =>
+  !holds && measured !== null && measured !== limit && equalWithinRounding(measured, limit);
+
 function resolvedClaim(claim: Claim, { quantities }: Results): Claim {
   const { resolve, runsRead, withRawCosts } = quantities;
-  const condition = resolve(claim.condition);
+  const condition = withTolerance(resolve(claim.condition));
   const equation = claim.equation && resolve(claim.equation);
   const where = claim.where && resolve(claim.where);
   return {
@@ -131,14 +156,12 @@ const overRanges = (likely: Known, atEnds: Assessment): Known =>
   atEnds.known && atEnds.holds ? likely : { ...likely, holds: false, atEnds };
 
 /** `undecided: within the uncertainty range it can be 9.1 against 8.2` */
-function aboutRanges({ atEnds, unit }: Known): readonly string[] {
+function aboutRanges({ atEnds }: Known): readonly string[] {
   if (!atEnds) return [];
   if (!atEnds.known || atEnds.measured === null)
     return ['undecided: it does not hold over the whole uncertainty range'];
-  const against = atEnds.against === undefined ? '' : ` against ${formatQuantity(atEnds.against, unit)}`;
-  return [
-    `undecided: within the uncertainty range it can be ${formatQuantity(atEnds.measured, atEnds.unit)}${against}`,
-  ];
+  const against = atEnds.against === undefined ? '' : ` against ${sideText(atEnds.against, atEnds)}`;
+  return [`undecided: within the uncertainty range it can be ${sideText(atEnds.measured, atEnds)}${against}`];
 }
 
 const fails = ({ assessment }: Verdict): boolean =>
@@ -149,9 +172,10 @@ function axesAt(point: number, free: ReadonlySet<string>, { grid }: Results): Re
 }
 
 /** Continues the text `measured 8.2 ms`: `against 9.1 ms at size = 1 GiB, the other figure 2.034`. */
-function besideMeasured({ against, others = [], unit }: Known, where: string): string {
-  const limit = against === undefined ? '' : `against ${formatQuantity(against, unit)} `;
-  const figures = others.map((other) => formatQuantity(other.value, other.unit)).join(' and ');
+function besideMeasured(assessment: Known, where: string): string {
+  const { against, others = [] } = assessment;
+  const limit = against === undefined ? '' : `against ${sideText(against, assessment)} `;
+  const figures = others.map((other) => sideText(other.value, { ...other, measured: other.value })).join(' and ');
   return `${limit}${where}${figures && `, the other ${others.length > 1 ? 'values' : 'value'} ${figures}`}`;
 }
 

@@ -5,12 +5,15 @@
 import type { ChartData } from '../api/chart.ts';
 import type { ChartModel } from '../api/report.ts';
 import { isCurveChart } from '../charts/drawing/is-curve.ts';
+import { isDrawn } from '../charts/drawing/log-scale.ts';
 import type { Results } from './results.ts';
 
 export function withNote(model: ChartModel, { groups }: ChartData, results: Results): ChartModel {
   if (model.kind === 'heatmap' || model.note !== undefined) return model;
   const { series, contours, x, y } = model;
-  const isEmpty = series.every(({ points, role }) => role === 'reference' || points.length === 0);
+  const isEmpty = series.every(
+    ({ points, role }) => role === 'reference' || !points.some((point) => isDrawn(point, model)),
+  );
   if (!isEmpty || model.networks?.plots.length || (contours?.levels.length ?? 0) > 0 || !hasEnded(results))
     return model;
   const samples = groups.flatMap((group) => group.samples);

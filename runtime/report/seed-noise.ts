@@ -8,6 +8,7 @@ import type { Column } from '../api/plan.ts';
 import type { SeedDifference } from '../api/report.ts';
 import type { Scope } from '../base/expr/evaluate.ts';
 import { foldWithoutInterval, intervalByJackknife } from '../base/expr/intervals.ts';
+import { compareWithinRounding } from '../base/numbers/rounding.ts';
 import { formatQuantity } from '../base/units/format.ts';
 import type { Results } from './results.ts';
 import { boundsOf, type Comparison } from './statistics/bounds.ts';
@@ -20,7 +21,7 @@ export function createDifferences(results: Results, columns: readonly Column[]):
     const seeds = results.repeatsOf(point);
     if (seeds.length < 2 || foldWithoutInterval(comparison, columns)) return undefined;
     const differenceIn = (scope: Scope): number =>
-      valueOrBound(comparison.left, scope) - valueOrBound(comparison.right, scope);
+      compareWithinRounding(valueOrBound(comparison.left, scope), valueOrBound(comparison.right, scope));
     const value = differenceIn(results.scopeAt(point));
     const interval = intervalByJackknife(seeds.map((repeat) => differenceIn(results.scopesWithout(repeat)(point))));
     if (!Number.isFinite(value) || !Number.isFinite(interval)) return undefined;

@@ -1,7 +1,9 @@
 /** Creates the scale options of chart.js for line, bar and scatter charts. */
 import type { ScaleOptions } from 'chart.js';
-import type { ChartModelAxis, ChartPoint } from '../../../runtime/api/report.ts';
+import type { ChartModelAxis } from '../../../runtime/api/report.ts';
+import { extent } from '../../../runtime/base/numbers/extent.ts';
 import type { AxisFormat } from '../../../runtime/base/units/axis-format.ts';
+import { type AxisTick, axisTicks, type ZeroEdge } from '../../../runtime/base/units/axis-ticks.ts';
 import { unicodeText } from '../../../runtime/charts/drawing/text-spans.ts';
 import type { Theme } from '../theme.ts';
 import { categoryLabel } from './category-label.ts';
@@ -23,7 +25,9 @@ export function numericScale(
   theme: Theme,
   side: 'width' | 'height',
   beginAtZero = side === 'height',
+  zero?: ZeroEdge,
 ): ScaleOptions<'linear' | 'logarithmic'> {
+  let labels = new Map<number, string>();
   return {
     type: axis.scale === 'log' ? 'logarithmic' : 'linear',
     beginAtZero,
@@ -35,19 +39,27 @@ export function numericScale(
       includeBounds: false,
       maxRotation: 0,
       ...(format.isCount && { precision: 0 }),
-      callback: (value) => format.tick(Number(value)),
+      callback: (value) => labels.get(Number(value)),
     },
     afterBuildTicks: (scale) => {
-      if (!format.ticks) return;
+      if (!format.ticks) {
+        const values = scale.ticks.map(({ value }) => value);
+        labels = new Map(format.labels(values).map((label, i) => [values[i], label]));
+        return;
+      }
       // chart.js starts the axis at its first tick, which it can round to 0 for values such as 1e-32.
       if (scale.min <= 0) scale.min = scale.ticks.find(({ value }) => value > 0)?.value ?? scale.min;
       // The scale has no size yet, but the chart has.
-      const ticksFor = (room: number): readonly number[] =>
-        format.ticks!(scale.min, scale.max, Math.floor(Math.max(scale.chart[side] * 0.85, room) / room));
+      const ticksFor = (room: number): readonly AxisTick[] => {
+        const nMost = Math.floor(Math.max(scale.chart[side] * 0.85, room) / room);
+        return axisTicks(format, scale.min * format.factor, scale.max * format.factor, nMost, zero);
+      };
       const usual = ticksFor(ROOM[side]);
-      const longest = side === 'width' ? Math.max(0, ...usual.map((value) => format.tick(value).length)) : 0;
+      const longest = side === 'width' ? Math.max(0, ...usual.map(({ label }) => label.length)) : 0;
       const needed = longest * theme.fontSize * PER_CHARACTER;
-      scale.ticks = (needed > ROOM[side] ? ticksFor(needed) : usual).map((value) => ({ value }));
+      const ticks = needed > ROOM[side] ? ticksFor(needed) : usual;
+      labels = new Map(ticks.map(({ value, label }) => [value / format.factor, label]));
+      scale.ticks = [...labels.keys()].map((value) => ({ value }));
     },
   };
 }
@@ -69,15 +81,10 @@ export function rangeOf(values: readonly number[], { factor }: AxisFormat, scale
 export const zoomOf = ({ range }: ChartModelAxis, { factor }: AxisFormat) =>
   range && { min: range[0] / factor, max: range[1] / factor, beginAtZero: false };
 
-/** Extends the y axis to the error bands, which chart.js does not know. */
-export function bandEnds(points: readonly ChartPoint[], { factor }: AxisFormat, scale: 'linear' | 'log') {
-  const ends = points.flatMap(({ low, high }) => [low, high]).filter((end) => end !== undefined);
-  const shown = ends.filter((end) => scale === 'linear' || end > 0).map((end) => end / factor);
-  if (shown.length === 0) return {};
-  return {
-    suggestedMin: shown.reduce((a, b) => Math.min(a, b)),
-    suggestedMax: shown.reduce((a, b) => Math.max(a, b)),
-  };
+/** Extends the y axis to heights that chart.js does not know, such as the ends of error bands. */
+export function including(heights: readonly number[], { factor }: AxisFormat) {
+  const [min, max] = extent(heights);
+  return min < max ? { suggestedMin: min / factor, suggestedMax: max / factor } : {};
 }
 
 /** A category per key; `labelOf` returns its label. */

@@ -8,6 +8,7 @@ import type { ChartModel, SeriesChartModel } from '../../../runtime/api/report.t
 import { chartNote } from '../../../runtime/charts/drawing/chart-note.ts';
 import { liesFlat } from '../../../runtime/charts/drawing/flat-chart.ts';
 import { isCurveChart } from '../../../runtime/charts/drawing/is-curve.ts';
+import { isOutOfView } from '../../../runtime/charts/drawing/out-of-view.ts';
 import { withHidden, type Zoom, zoomed } from '../../../runtime/charts/drawing/shown-chart.ts';
 import { smoothed } from '../../../runtime/charts/drawing/smooth.ts';
 import { stacksOf } from '../../../runtime/charts/drawing/stacked-bars.ts';
@@ -58,6 +59,7 @@ export interface ChartActions {
 
 /** ms between the clicks of a double click. */
 const DOUBLE_CLICK = 300;
+const UNZOOM_HINT = 'Double-click the chart to reset its zoom.';
 const NOT_DRAWN = 'The chart could not be drawn with these options.';
 
 /** The controls of the chart write to `settings`. */
@@ -182,7 +184,8 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     if (series) legend.show(series, theme, hidden);
     levels.show(series ?? {}, theme);
     titles.show(titlesOf(shown));
-    note.textContent = problem ?? chartNote({ ...shown, caption: undefined });
+    const hint = zoom && isOutOfView(shown) ? ` ${UNZOOM_HINT}` : '';
+    note.textContent = problem ?? chartNote({ ...shown, caption: undefined }) + hint;
     note.hidden = note.textContent === '';
     // A table has its caption in its own note.
     caption.textContent = isSummary(shown) ? '' : unicodeText(shown.caption ?? '');

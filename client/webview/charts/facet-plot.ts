@@ -1,6 +1,6 @@
 /** A grid of plots, one per value of an axis. A zoom applies to all of them. */
 import type { ChartModel } from '../../../runtime/api/report.ts';
-import { chartNote } from '../../../runtime/charts/drawing/chart-note.ts';
+import { plotNote } from '../../../runtime/charts/drawing/chart-note.ts';
 import { facetColumns, facetsOf, heatmapsOf } from '../../../runtime/charts/drawing/facets.ts';
 import { facetGrid, heatmapGrid } from '../../../runtime/charts/files/chart-drawing.ts';
 import { element } from '../element.ts';
@@ -77,7 +77,7 @@ function createTitledPlot(listener: PlotListener, { createPlot, titlesOf }: Sing
     show(model) {
       heading.replaceChildren(labelNode(model.title));
       titles.show({ ...titlesOf(model), colour: '' });
-      note.textContent = chartNote(model);
+      note.textContent = plotNote(model);
       note.hidden = note.textContent === '';
       plot.show(model);
     },

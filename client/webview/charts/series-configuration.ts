@@ -3,13 +3,14 @@ import type { ChartConfiguration, ChartDataset } from 'chart.js';
 import type { ChartPoint, ChartSeries, ContourModel, SeriesChartModel } from '../../../runtime/api/report.ts';
 import { FORMS, styleOf } from '../../../runtime/charts/drawing/chart-forms.ts';
 import { coveredBy } from '../../../runtime/charts/drawing/coinciding.ts';
-import { thinned } from '../../../runtime/charts/drawing/decimate.ts';
+import { thinnedSegments } from '../../../runtime/charts/drawing/decimate.ts';
 import { drawnAxes } from '../../../runtime/charts/drawing/drawn-axes.ts';
-import { radiusOfSize, WIDER } from '../../../runtime/charts/drawing/marks.ts';
+import { isDrawn, segmentsOf } from '../../../runtime/charts/drawing/log-scale.ts';
+import { DOT_RADIUS, radiusOfSize, WIDER } from '../../../runtime/charts/drawing/marks.ts';
 import { isStrokes, type SeriesStyle } from '../../../runtime/charts/drawing/series-style.ts';
 import type { Theme } from '../theme.ts';
 import { barFill } from './bar-pattern.ts';
-import { bandEnds, categoryScale, numericScale, PADDING, rangeOf, zoomOf } from './chart-scales.ts';
+import { categoryScale, including, numericScale, PADDING, rangeOf, zoomOf } from './chart-scales.ts';
 import { type DrawnPoint, drawnPoint, isFigure } from './chart-tooltip.ts';
 import { inkColour } from './paint-shapes.ts';
 
@@ -29,9 +30,11 @@ export function seriesConfiguration(model: SeriesChartModel, drawing: Drawing): 
   const nAbove = isConnected ? coveredBy(model.series, model.y) : [];
   const datasets = model.series.map((series, index): Dataset => {
     const style = styleOf(model, series, index);
-    const common = { label: series.name, hidden: series.isHidden === true, data: pointsOf(series, model) };
+    const drawn = withGaps(series, model);
+    const data = drawn.map((point) => placed(point, model));
+    const common = { label: series.name, hidden: series.isHidden === true, data };
     return style.hatch === undefined
-      ? { ...common, ...points(series, style, model, theme, nAbove[index]) }
+      ? { ...common, ...points({ ...series, points: drawn }, style, model, theme, nAbove[index]) }
       : { ...common, ...bars(style, theme, drawing.pixelRatio, model.series.length > 1) };
   });
   return {
@@ -58,7 +61,7 @@ export function seriesConfiguration(model: SeriesChartModel, drawing: Drawing): 
 }
 
 function scalesOf(model: SeriesChartModel, theme: Theme) {
-  const { groups, labelOf, zeroAt, xs, ys, x, y } = drawnAxes(model);
+  const { groups, labelOf, zero, xs, ys, x, y } = drawnAxes(model);
   const { fromZero, room = 0 } = FORMS[model.kind];
   // Contours fill the plot.
   const margin = model.contours ? 0 : room;
@@ -69,42 +72,46 @@ function scalesOf(model: SeriesChartModel, theme: Theme) {
     x: groups
       ? categoryScale(theme, [...labels.keys()], (key) => labels.get(key)!)
       : {
-          ...numericScale(model.x, x, theme, 'width', isAtStart),
+          ...numericScale(model.x, x, theme, 'width', isAtStart, zero.x),
           ...rangeOf(xs, x, model.x.scale, margin),
+          ...(zero.x && { min: zero.x.at / x.factor }),
           ...zoomOf(model.x, x),
         },
     y: {
-      ...numericScale(model.y, y, theme, 'height', fromZero),
-      ...(fromZero
-        ? bandEnds(
-            model.series.flatMap((one) => one.points),
-            y,
-            model.y.scale,
-          )
-        : rangeOf(ys, y, model.y.scale, margin)),
-      ...(zeroAt !== undefined && { min: zeroAt / y.factor }),
+      ...numericScale(model.y, y, theme, 'height', fromZero, zero.y),
+      ...(fromZero ? including(ys, y) : rangeOf(ys, y, model.y.scale, margin)),
+      ...(zero.y && { min: zero.y.at / y.factor }),
       ...zoomOf(model.y, y),
     },
   };
 }
 
-/** One point per group, because chart.js matches them by index; missing ones are `NaN`. */
-function pointsOf(series: ChartSeries, model: SeriesChartModel): DrawnPoint[] {
-  const { groups, heightOf, x, y } = drawnAxes(model);
-  const place = (point: ChartPoint): DrawnPoint => ({ ...drawnPoint(point, x, y), y: heightOf(point.y) / y.factor });
-  if (!groups || !FORMS[model.kind].isGrouped) {
-    const drawn = FORMS[model.kind].isConnected ? thinned(series, model.x.scale) : series.points;
-    return drawn.map((point) => ({ ...place(point), ...(groups && { x: String(point.x) }) }));
+/** A gap is a point with the height `NaN`. Bars have one point per group, because chart.js matches them by index. */
+function withGaps(series: ChartSeries, model: SeriesChartModel): readonly ChartPoint[] {
+  const { isGrouped, isConnected } = FORMS[model.kind];
+  if (isGrouped) {
+    const byX = new Map(series.points.map((point) => [point.x, point]));
+    return (drawnAxes(model).groups ?? []).map((x) => byX.get(x) ?? { x, y: Number.NaN });
   }
-  const byX = new Map(series.points.map((point) => [point.x, point]));
-  return groups.map((group) => ({
-    ...place(byX.get(group) ?? { x: group, y: Number.NaN }),
-    x: String(group),
-  }));
+  const segments = isConnected ? thinnedSegments(series, model) : segmentsOf(series.points, model);
+  return segments.flatMap((segment, i) => (i === 0 ? segment : [{ x: segment[0].x, y: Number.NaN }, ...segment]));
+}
+
+function placed(point: ChartPoint, model: SeriesChartModel): DrawnPoint {
+  const { groups, positionOf, heightOf, x, y } = drawnAxes(model);
+  return {
+    ...drawnPoint(point, x, y),
+    x: groups ? String(point.x) : positionOf(Number(point.x)) / x.factor,
+    y: isDrawn(point, model) ? heightOf(point.y) / y.factor : Number.NaN,
+  };
 }
 
 /** Leaves room for the markers at the ends, but lines that leave a zoomed range end at the axes. */
-const clipOf = ({ x, y }: SeriesChartModel): number => (x.range || y.range ? 0 : 8);
+function clipOf(model: SeriesChartModel): number {
+  if (!model.x.range && !model.y.range) return 8;
+  // A line of zeros lies on the axis itself.
+  return drawnAxes(model).zero.y ? 2 : 0;
+}
 
 /** Measurements are above all other series, earlier runs below. */
 const ORDER = { measured: -1, earlier: 100, reference: 0 } as const;
@@ -115,7 +122,7 @@ function points(series: ChartSeries, style: SeriesStyle, model: SeriesChartModel
   const isOpen = marker !== undefined && (marker.isHollow || isStrokes(marker.shape));
   // `layers.ts` draws the references of grouped charts.
   const isLevel = FORMS[model.kind].isGrouped && series.role === 'reference';
-  const radii = marker && !isLevel ? radiiOf(series, marker) : 0;
+  const radii = isLevel ? 0 : radiiOf(series, marker);
   const radius = marker && !isLevel ? marker.radius : 0;
   return {
     type: 'line' as const,
@@ -140,9 +147,14 @@ function points(series: ChartSeries, style: SeriesStyle, model: SeriesChartModel
   };
 }
 
-function radiiOf({ points: all }: ChartSeries, { radius, stride = 1 }: NonNullable<SeriesStyle['marker']>) {
-  if (stride <= 1 && all.every(({ size }) => size === undefined)) return radius;
-  return all.map(({ size }, i) => (i % stride !== 0 ? 0 : size === undefined ? radius : radiusOfSize(size)));
+function radiiOf({ points: all }: ChartSeries, marker: SeriesStyle['marker']): number | number[] {
+  const { radius = 0, stride = 1 } = marker ?? {};
+  const hasValue = (i: number): boolean => Number.isFinite(all[i]?.y);
+  const radii = all.map(({ size }, i) => {
+    if (marker && i % stride === 0) return size === undefined ? radius : radiusOfSize(size);
+    return hasValue(i - 1) || hasValue(i + 1) ? 0 : DOT_RADIUS;
+  });
+  return radii.every((one) => one === radius) ? radius : radii;
 }
 
 const faded = (colour: string, opacity: number): string =>
@@ -163,11 +175,10 @@ function bars({ ink, hatch = 0 }: SeriesStyle, theme: Theme, pixelRatio: number,
 
 /** Small dots at the grid points of a contour chart, for tooltips. */
 function knownHeights(heights: NonNullable<ContourModel['heights']>, theme: Theme, model: SeriesChartModel): Dataset {
-  const { x: xFormat, y: yFormat } = drawnAxes(model);
   return {
     type: 'line',
     label: '',
-    data: heights.map(([x, y, exactHeight]) => ({ ...drawnPoint({ x, y }, xFormat, yFormat), exactHeight })),
+    data: heights.map(([x, y, exactHeight]) => ({ ...placed({ x, y }, model), exactHeight })),
     clip: clipOf(model),
     showLine: false,
     pointStyle: 'circle',

@@ -55,19 +55,22 @@ export function createUnderlay(pointed: () => string | undefined = () => undefin
 }
 
 function plotOn(chart: Drawn, { model, theme }: Layers): Plot {
-  const { x, y } = drawnAxes(model);
+  const { x, y, positionOf, heightOf } = drawnAxes(model);
   const { left, top, width, height } = chart.chartArea;
   const { x: xScale, y: yScale } = chart.scales;
   const groups = new Map(xScale.type === 'category' ? xScale.getLabels().map((label, i) => [label, i]) : []);
   const at = (value: number | string) =>
     xScale.getPixelForValue(
-      typeof value === 'number' && xScale.type !== 'category' ? value / x.factor : (groups.get(String(value)) ?? -1),
+      typeof value === 'number' && xScale.type !== 'category'
+        ? positionOf(value) / x.factor
+        : (groups.get(String(value)) ?? -1),
     );
   return {
     area: { x: left, y: top, width, height },
     x: at,
     // Values that a logarithmic axis cannot show are drawn at its lower end.
-    y: (value) => yScale.getPixelForValue(model.y.scale === 'log' && value <= 0 ? yScale.min : value / y.factor),
+    y: (value) =>
+      yScale.getPixelForValue(model.y.scale === 'log' && value <= 0 ? yScale.min : heightOf(value) / y.factor),
     middle: (series, value) => chart.getDatasetMeta(series).data[groups.get(String(value)) ?? -1]?.x ?? Number.NaN,
     measure: (text) => {
       chart.ctx.font = `${theme.fontSize - 1}px ${theme.fontFamily}`;

@@ -3,7 +3,8 @@
  * values change often.
  */
 import type { Cell, ChartModel, ChartModelAxis, HeatmapModel, SeriesChartModel } from '../../../runtime/api/report.ts';
-import { shownUnit } from '../../../runtime/base/units/format.ts';
+import { distinctLabels } from '../../../runtime/base/units/distinct-digits.ts';
+import { commonUnit, shownUnit } from '../../../runtime/base/units/format.ts';
 import { exactCell, readableCell } from '../../../runtime/charts/drawing/format-cell.ts';
 import { chartTable } from '../../../runtime/charts/tables/chart-table.ts';
 import { element } from '../element.ts';
@@ -46,9 +47,9 @@ export function createPointsTable(): PointsTable {
   };
 }
 
-function valueCell(cell: Cell, axis: ChartModelAxis, scope?: 'row' | 'col'): HTMLElement {
+function valueCell(cell: Cell, axis: ChartModelAxis, unit: string, scope?: 'row' | 'col'): HTMLElement {
   const attributes = { scope, class: scope === 'row' ? undefined : 'figure', title: exactCell(cell, axis.unit) };
-  return element(scope ? 'th' : 'td', attributes, readableCell(cell, shownUnit(axis)));
+  return element(scope ? 'th' : 'td', attributes, readableCell(cell, unit));
 }
 
 const tableOf = (caption: string, head: readonly HTMLElement[], rows: readonly HTMLElement[][]): HTMLElement[] => [
@@ -59,6 +60,10 @@ const tableOf = (caption: string, head: readonly HTMLElement[], rows: readonly H
 
 function pointsOf(model: ChartModel): HTMLElement[] {
   const { columns, rows } = chartTable(model);
+  // The ends of a band share the axis of their value.
+  const cellsOn = (axis: ChartModelAxis): Cell[] =>
+    rows.flatMap((row) => row.filter((_, i) => columns[i].axis === axis));
+  const units = columns.map(({ axis }) => (axis ? commonUnit(axis, cellsOn(axis)) : ''));
   return tableOf(
     captionOf(model.kind === 'heatmap' ? {} : model, rows.length),
     columns.map(({ label }) => element('th', { scope: 'col' }, label)),
@@ -66,7 +71,7 @@ function pointsOf(model: ChartModel): HTMLElement[] {
       .slice(0, MOST_ROWS)
       .map((row) =>
         columns.map(({ axis }, i) =>
-          axis ? valueCell(row[i], axis) : element('th', { scope: 'row' }, String(row[i])),
+          axis ? valueCell(row[i], axis, units[i]) : element('th', { scope: 'row' }, String(row[i])),
         ),
       ),
   );
@@ -74,8 +79,13 @@ function pointsOf(model: ChartModel): HTMLElement[] {
 
 function captionOf({ contours, verticals = [] }: Partial<SeriesChartModel>, nPoints: number): string {
   const count = nPoints > MOST_ROWS ? `The first ${MOST_ROWS} of ${nPoints} points.` : `${nPoints} points.`;
-  const levels = contours?.levels.map(({ level }) => readableCell(level, contours.value.unit)) ?? [];
-  const below = contours ? ` Contours of ${contours.value.label} at ${levels.join(', ')}.` : '';
+  const levels = contours
+    ? distinctLabels(
+        contours.levels.map(({ level }) => level),
+        contours.value.unit,
+      )
+    : [];
+  const below = contours?.levels.length ? ` Contours of ${contours.value.label} at ${levels.join(', ')}.` : '';
   const lines =
     verticals.length > 0
       ? ` Lines at ${verticals.map(({ name, x, before }) => `${name} = ${before ?? x}`).join(', ')}.`
@@ -84,13 +94,17 @@ function captionOf({ contours, verticals = [] }: Partial<SeriesChartModel>, nPoi
 }
 
 function cellsOf({ x, y, value, cells }: HeatmapModel): HTMLElement[] {
+  const unit = commonUnit(value, cells.flat());
   return tableOf(
     `${value.label}; a row for each ${y.label}, a column for each ${x.label}.`,
-    [element('th', { scope: 'col' }, `${y.label} \\ ${x.label}`), ...x.values.map((at) => valueCell(at, x, 'col'))],
+    [
+      element('th', { scope: 'col' }, `${y.label} \\ ${x.label}`),
+      ...x.values.map((at) => valueCell(at, x, shownUnit(x), 'col')),
+    ],
     y.values.map((at, row) => [
-      valueCell(at, y, 'row'),
+      valueCell(at, y, shownUnit(y), 'row'),
       ...cells[row].map((cell) =>
-        cell === null ? element('td', { class: 'figure' }, 'no value') : valueCell(cell, value),
+        cell === null ? element('td', { class: 'figure' }, 'no value') : valueCell(cell, value, unit),
       ),
     ]),
   );

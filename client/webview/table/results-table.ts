@@ -7,7 +7,14 @@
 import type { Cell, ExperimentReport, ReportColumn } from '../../../runtime/api/report.ts';
 import { exactCell } from '../../../runtime/charts/drawing/format-cell.ts';
 import { withBounds } from '../../../runtime/charts/tables/bound-marks.ts';
-import { cellText, hasSeeds, seedMeans, seedsNote } from '../../../runtime/charts/tables/seed-means.ts';
+import {
+  cellText,
+  hasSeeds,
+  type ShownColumn,
+  seedMeans,
+  seedsNote,
+  withUnitSystems,
+} from '../../../runtime/charts/tables/seed-means.ts';
 import { tableColumns, tellingAxes, withoutEmptyColumns } from '../../../runtime/charts/tables/table-columns.ts';
 import type { TableState } from '../../messages.ts';
 import { element } from '../element.ts';
@@ -33,7 +40,7 @@ export interface ResultsTableOptions {
   readonly before?: TableState;
 }
 
-interface Column extends ReportColumn {
+interface Column extends ShownColumn {
   readonly isAxis: boolean;
   readonly isFigure: boolean;
 }
@@ -233,7 +240,7 @@ function columnsOf(axes: readonly ReportColumn[], metrics: readonly ReportColumn
   // Words are aligned on the left, such as the names of chosen algorithms.
   return [
     ...axes.map((axis) => ({ ...axis, isAxis: true, isFigure: rows.every((row) => isNumber(row[axis.name])) })),
-    ...metrics.map((metric) => {
+    ...withUnitSystems(metrics, rows).map((metric) => {
       const first = rows.find((row) => row[metric.name] !== null)?.[metric.name];
       return { ...metric, isAxis: false, isFigure: typeof first !== 'string' };
     }),

@@ -119,12 +119,13 @@ export function paintTimeline(canvas: HTMLCanvasElement, plot: TimelinePlot): vo
   context.beginPath();
   context.moveTo(x0, bottom + 0.5);
   context.lineTo(width, bottom + 0.5);
-  for (const tick of linearTicks(seen.from / format.factor, seen.to / format.factor, Math.floor((width - x0) / 90))) {
+  const ticks = linearTicks(seen.from / format.factor, seen.to / format.factor, Math.floor((width - x0) / 90));
+  const labels = format.labels(ticks);
+  for (const [i, tick] of ticks.entries()) {
     const x = xOf(tick * format.factor);
     context.moveTo(x, bottom);
     context.lineTo(x, bottom + 4);
-    if (x < width - 20)
-      context.fillText(`${format.tick(tick)}${format.title.replace(/^.*\[(.*)\]$/, ' $1')}`, x, bottom + 14);
+    if (x < width - 20) context.fillText(`${labels[i]}${format.title.replace(/^.*\[(.*)\]$/, ' $1')}`, x, bottom + 14);
   }
   context.stroke();
 }

@@ -211,7 +211,7 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     code: 'chart/log-scale',
     severity: 'warning',
     when: 'a logarithmic axis of a chart shows an axis of the sweep with a value that is not positive.',
-    why: 'The chart omits those points.',
+    why: 'The chart draws 0 at the edge of the axis, and omits negative values.',
     fix: 'Use a linear scale, or only positive values.',
   },
   {
@@ -239,7 +239,7 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     code: 'expect/exact',
     severity: 'warning',
     when: 'a claim says that a simulated time, size or bandwidth equals a calculated one, without a tolerance.',
-    why: 'The two values have different rounding errors, so the claim fails although their printed digits are equal.',
+    why: 'Rounding errors add up in a long simulation, and a formula often leaves out small terms. Either can make the claim fail.',
     fix: 'Add a tolerance: `within 1%`.',
   },
   {

@@ -44,7 +44,7 @@ const isCalculated = (expr: Expr): boolean => (expr.op === 'at' ? isCalculated(e
 
 function needsTolerance(node: ast.Expression): SpottedIssue {
   const text = `${sourceText(node)} within 1%`;
-  const message = '`==` compares all digits, but simulated and calculated values differ by rounding errors';
+  const message = '`==` allows only for small rounding errors, but simulated and calculated values can differ by more';
   const fixes = [{ title: 'Add a tolerance of 1 %', replacement: text }];
   return { ...warning('expect/exact', message, `write \`${text}\``), fixes, spot: { node } };
 }

@@ -14,6 +14,7 @@ import { itemAt, spanLength } from '../expr/lists.ts';
 import { NOT_GIVEN } from '../expr/not-given.ts';
 import { modulo, OPERATORS, type Operator } from '../expr/operators.ts';
 import { labelsOf, sameValue } from '../expr/same-value.ts';
+import { compareTolerantly } from '../expr/tolerant.ts';
 import type { CallExpr } from '../expr/walk.ts';
 import { findCall } from '../expr/walk.ts';
 import { iteratesCopy } from './assigned-names.ts';
@@ -116,6 +117,7 @@ export function compile(expr: Expr, slots: Slots, runtime: BodyRuntime): Compile
     }
     case 'binary': {
       const [left, right] = [inner(expr.left), inner(expr.right)];
+      if (expr.isTolerant) return (frame) => compareTolerantly(expr.operator, left(frame), right(frame));
       const [i, j] = [expr.left, expr.right].map((side) => variableSlot(side, slots));
       return compileBinary(expr.operator, left, right, i, j);
     }

@@ -40,7 +40,7 @@ export function generateFilter(filter: Expr, loopSlot: number, slotOf: (name: st
     if (!parts.every((part) => part !== undefined)) return undefined;
     if (expr.op === 'index') return parts.reduce(item);
     if (expr.op === 'unary') return `(${expr.operator === 'not' ? '!' : '-'}${parts[0]})`;
-    if (expr.op !== 'binary') return undefined;
+    if (expr.op !== 'binary' || expr.isTolerant) return undefined;
     const { operator } = expr;
     if (INFIX.has(operator)) return `(${parts[0]} ${INFIX.get(operator)} ${parts[1]})`;
     const apply = operator === '==' || operator === '!=' ? sameValue : OPERATORS[operator]?.apply;

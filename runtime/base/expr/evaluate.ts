@@ -15,6 +15,7 @@ import { LIST_CALLS } from './list-functions.ts';
 import { callListFunction, evaluateComprehension, evaluateSequence, itemAt, withNames } from './lists.ts';
 import { OPERATORS } from './operators.ts';
 import { labelsOf, sameValue } from './same-value.ts';
+import { compareTolerantly } from './tolerant.ts';
 
 /** Provides the values of names. */
 export interface Scope {
@@ -68,6 +69,8 @@ export function evaluate(expr: Expr, scope: Scope): Value {
       return expr.operator === '-' ? -asNumber(value, '-') : !asBoolean(value, 'not');
     }
     case 'binary':
+      if (expr.isTolerant)
+        return compareTolerantly(expr.operator, evaluate(expr.left, scope), evaluate(expr.right, scope));
       return evaluateBinary(expr.operator, expr.left, expr.right, scope);
     case 'call': {
       const onCurve = asCurveValue(expr);

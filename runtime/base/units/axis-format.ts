@@ -3,15 +3,16 @@
  * plain numbers at its ticks. A logarithmic one spans several units, so each tick has its own (`32 KiB`, `1 MiB`).
  */
 import type { ChartModelAxis } from '../../api/report.ts';
-import { bestUnit, formatNumber, formatQuantity, shownUnit } from './format.ts';
+import { MAX_DIGITS } from './distinct-digits.ts';
+import { bestUnit, commonUnit, DIGITS, formatNumber, formatQuantity, shownUnit } from './format.ts';
 import { powerOfTenTicks, powerOfTwoTicks } from './ticks.ts';
 
 export interface AxisFormat {
   readonly title: string;
   /** Base units per displayed unit: the chart draws `value / factor`. */
   readonly factor: number;
-  /** The label of a tick at a displayed value. */
-  tick(drawn: number): string;
+  /** The labels of ascending ticks at displayed values, with enough digits to tell them apart. */
+  labels(drawn: readonly number[]): string[];
   /** The ticks between two displayed values, at most `nMost`; `undefined` if chart.js selects them. */
   ticks: ((min: number, max: number, nMost: number) => number[]) | undefined;
   /** Whether the values are counts, which need no ticks between integers. */
@@ -34,7 +35,7 @@ function linearFormat(axis: ChartModelAxis, values: readonly number[]): AxisForm
   return {
     title: symbol ? `${title} [${symbol}]` : title,
     factor: unit?.factor ?? 1,
-    tick: axis.shownAs === '$' ? tickDollars : tickNumber,
+    labels: (ticks) => labelsOf(ticks, axis.shownAs === '$' ? tickDollars : tickNumber),
     ticks: undefined,
     isCount: shownUnit(axis) === '' && values.length > 0 && values.every(Number.isInteger),
   };
@@ -48,32 +49,61 @@ function logFormat(axis: ChartModelAxis, values: readonly number[]): AxisFormat 
   return {
     title: axisTitle(axis),
     factor,
-    tick: unit === '' ? tickNumber : unit === '$' ? tickDollars : (drawn) => formatQuantity(drawn * factor, unit),
+    labels(ticks) {
+      if (unit === '' || unit === '$') return labelsOf(ticks, unit === '' ? tickNumber : tickDollars);
+      const values = ticks.map((tick) => tick * factor);
+      // Ticks that are no powers of two are round decimal numbers.
+      const isDecimal = unit === 'B' && values.length > 1 && !values.map(Math.log2).every(Number.isInteger);
+      const system = isDecimal ? 'GB' : commonUnit(axis, values);
+      const digits = tickDigits(values, (value) => bestUnit(value, system)?.factor ?? 1);
+      return values.map((value) => formatQuantity(value, system, digits));
+    },
     ticks: unit === 'B' ? powerOfTwoTicks : powerOfTenTicks,
     isCount: false,
   };
+}
+
+type TickFormat = (value: number, digits: number) => string;
+
+function labelsOf(ticks: readonly number[], format: TickFormat): string[] {
+  const digits = tickDigits(ticks);
+  return ticks.map((tick) => format(tick, digits));
+}
+
+/** The largest rounding error of a label, as a fraction of the distance to the next tick. */
+const LABEL_ERROR = 0.05;
+
+/** Significant digits for ascending ticks. `factorOf` gives the unit in which a tick is printed. */
+function tickDigits(ticks: readonly number[], factorOf: (tick: number) => number = () => 1): number {
+  let digits = DIGITS;
+  const isAccurate = (tick: number, i: number): boolean => {
+    const printed = Number((tick / factorOf(tick)).toPrecision(digits)) * factorOf(tick);
+    return Math.abs(printed - tick) <= LABEL_ERROR * Math.abs(tick - ticks[i === 0 ? 1 : i - 1]);
+  };
+  while (ticks.length > 1 && digits < MAX_DIGITS && !ticks.every(isAccurate)) digits++;
+  return digits;
 }
 
 /** Numbers outside this range would take a quarter of a narrow chart. */
 const WRITTEN_OUT = { from: 1e-4, below: 1e7 } as const;
 
 /** One format for all ticks of an axis: with exponents if any of its values needs one. */
-function numberFormat(values: readonly number[]): (value: number) => string {
+function numberFormat(values: readonly number[]): TickFormat {
   const needsExponent = (value: number): boolean =>
     value > 0 && (value < WRITTEN_OUT.from || value >= WRITTEN_OUT.below);
   return values.some(needsExponent) ? withExponent : writtenOut;
 }
 
-const withExponent = (value: number): string =>
-  value === 0 ? '0' : Number(value.toPrecision(4)).toExponential().replace('e+', 'e');
+const withExponent: TickFormat = (value, digits) =>
+  value === 0 ? '0' : Number(value.toPrecision(digits)).toExponential().replace('e+', 'e');
 
-const writtenOut = (value: number): string =>
-  Math.abs(value) < WRITTEN_OUT.from ? value.toFixed(10).replace(/\.?0+$/, '') : formatNumber(value);
+const writtenOut: TickFormat = (value, digits) =>
+  Math.abs(value) < WRITTEN_OUT.from ? value.toFixed(10).replace(/\.?0+$/, '') : formatNumber(value, digits);
 
 /** `$1.2M`, `$300k`. */
-function tickDollars(value: number): string {
+function tickDollars(value: number, digits: number): string {
   const thousands = Math.max(0, Math.min(3, Math.floor(Math.log10(Math.abs(value)) / 3)));
-  return `${formatQuantity(value / 1000 ** thousands, '$')}${['', 'k', 'M', 'B'][thousands]}`;
+  return `${formatQuantity(value / 1000 ** thousands, '$', digits)}${['', 'k', 'M', 'B'][thousands]}`;
 }
 
 /** The text at an axis, without its unit. */

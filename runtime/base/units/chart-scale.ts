@@ -1,7 +1,9 @@
 /** Converts values to positions on an axis, for charts that are not drawn by a browser. */
 import type { ChartModelAxis } from '../../api/report.ts';
+import { extent } from '../numbers/extent.ts';
+import { compareWithinRounding } from '../numbers/rounding.ts';
 import { axisFormat } from './axis-format.ts';
-import { roundTicks } from './ticks.ts';
+import { axisTicks, type ZeroEdge } from './axis-ticks.ts';
 
 export interface Tick {
   readonly label: string;
@@ -24,36 +26,33 @@ export interface ScaleOptions {
   readonly fromZero?: boolean;
   /** Share of the range that stays empty at each end. */
   readonly room?: number;
+  readonly zero?: ZeroEdge | undefined;
 }
 
 /** `values` are all values that must be visible, in base units. */
 export function chartScale(
   axis: ChartModelAxis,
   values: readonly number[],
-  { fromZero = false, room = 0 }: ScaleOptions = {},
+  { fromZero = false, room = 0, zero }: ScaleOptions = {},
 ): ChartScale {
   const format = axisFormat(axis, values);
   const isLog = axis.scale === 'log';
   const place = isLog ? Math.log : (value: number) => value;
   const back = isLog ? Math.exp : (at: number) => at;
-  const ends = (fromZero && !isLog ? [0, ...values] : values).map(place).filter(Number.isFinite);
-  const least = ends.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
-  const most = ends.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY);
-  const free = (most - least) * room;
-  const min = fromZero && !isLog && least === 0 ? least : least - free;
-  const max = most + free;
-  const share = (value: number) => (min < max ? (place(value) - min) / (max - min) : 0.5);
+  const ends = (fromZero && !isLog ? [0, ...values] : values).filter((value) => Number.isFinite(place(value)));
+  const [least, most] = extent(ends);
+  const hasRange = compareWithinRounding(least, most) < 0;
+  const free = hasRange ? (place(most) - place(least)) * room : 0;
+  const min = place(least) - (zero || (fromZero && least === 0) ? 0 : free);
+  const max = place(most) + free;
+  const share = (value: number) => (hasRange ? (place(value) - min) / (max - min) : 0.5);
   return {
     title: format.title,
     share,
     ticks(nMost) {
       if (ends.length === 0) return [];
-      if (!(min < max)) return [{ label: format.tick(back(min) / format.factor), share: 0.5 }];
-      const [from, to] = [back(min) / format.factor, back(max) / format.factor];
-      return roundTicks(from, to, nMost, format.ticks).map((tick) => ({
-        label: format.tick(tick),
-        share: share(tick * format.factor),
-      }));
+      const [from, to] = free === 0 ? [least, most] : [back(min), back(max)];
+      return axisTicks(format, from, to, nMost, zero).map(({ value, label }) => ({ label, share: share(value) }));
     },
   };
 }

@@ -3,23 +3,50 @@
  * units.
  */
 import type { ShownUnit } from '../../api/report.ts';
+import { equalWithinRounding } from '../numbers/rounding.ts';
 import { baseUnitOf } from './dimension.ts';
 import { UNITS, type UnitInfo } from './unit-table.ts';
 
-const DIGITS = 4;
+export const DIGITS = 4;
+
+/** Also names the usual systems of sizes and bandwidths, which exclude the other one. Reports do not store them. */
+export type UnitSystem = ShownUnit | 'GiB' | 'GB/s';
 
 /** The units that each `ShownUnit` stands for, in ascending order. Dollars have their sign in front instead. */
 const SHOWN: ReadonlyMap<string, readonly UnitInfo[]> = new Map([
   ['bps', UNITS.filter(({ family }) => family === 'bits')],
   ['GB', UNITS.filter(({ family, symbol }) => family === 'decimal' && symbol.endsWith('B'))],
   ['GiB/s', UNITS.filter(({ family, symbol }) => family === 'binary' && symbol.endsWith('/s'))],
+  ['GiB', UNITS.filter(({ family, symbol }) => symbol === 'B' || (family === 'binary' && symbol.endsWith('B')))],
+  ['GB/s', UNITS.filter(({ family, symbol }) => family === 'decimal' && symbol.endsWith('/s'))],
   ['h', UNITS.filter(({ family, symbol }) => family === 'time' && symbol !== 'us')],
   ['percent', UNITS.filter(({ family }) => family === 'percent')],
-] satisfies [ShownUnit, unknown][]);
+] satisfies [UnitSystem, unknown][]);
 
 /** The unit to pass to `formatQuantity` and `bestUnit` for the numbers of a column or of an axis of a chart. */
-export const shownUnit = ({ unit, shownAs }: { readonly unit: string; readonly shownAs?: ShownUnit }): string =>
+export const shownUnit = ({ unit, shownAs }: { readonly unit: string; readonly shownAs?: UnitSystem }): string =>
   shownAs ?? unit;
+
+/** The base units that have two systems, with the usual one first. */
+export const SYSTEMS: ReadonlyMap<string, readonly [UnitSystem, UnitSystem]> = new Map([
+  ['B', ['GiB', 'GB']],
+  ['B/s', ['GB/s', 'GiB/s']],
+]);
+
+/** The system in which most of the values are round numbers; `undefined` if `unit` leaves no choice. */
+export function commonSystem(values: readonly unknown[], unit: string): UnitSystem | undefined {
+  const systems = SYSTEMS.get(unit);
+  if (!systems) return undefined;
+  const numbers = [...new Set(values)].filter((value) => typeof value === 'number');
+  const [nUsual, nOther] = systems.map(
+    (system) => numbers.filter((value) => spell(value, SHOWN.get(system) ?? [], DIGITS).exact).length,
+  );
+  return systems[nOther > nUsual ? 1 : 0];
+}
+
+/** `shownUnit` for values that are read together, which must not mix GB and GiB. */
+export const commonUnit = (column: Parameters<typeof shownUnit>[0], values: readonly unknown[]): string =>
+  commonSystem(values, shownUnit(column)) ?? shownUnit(column);
 
 /** How to show numbers that a file writes in this unit; `undefined` if they are shown so anyway. */
 export function shownLike({ family, symbol }: UnitInfo): ShownUnit | undefined {
@@ -124,6 +151,6 @@ function spell(value: number, family: readonly UnitInfo[], digits: number) {
   const unit = fitting(value, family);
   const amount = value / unit.factor;
   const rounded = Number(amount.toPrecision(digits));
-  const exact = Math.abs(rounded - amount) <= 1e-12 * Math.abs(amount);
+  const exact = equalWithinRounding(rounded, amount);
   return { text: `${formatNumber(rounded, digits)} ${unit.symbol}`, exact, family: family[family.length - 1].family };
 }

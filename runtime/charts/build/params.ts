@@ -3,7 +3,7 @@ import type { Params } from '../../api/descriptor.ts';
 
 const SCALES = {
   linear: 'Equal distances are equal differences.',
-  log: 'Equal distances are equal ratios; values must be positive.',
+  log: 'Equal distances are equal ratios. Zeros are drawn at the lower end, negative values leave a gap, and a note counts both.',
 } as const;
 
 /** `of` is the quantity on the scale. */

@@ -1,6 +1,8 @@
 /** Converts samples to the points of a chart: one point per position on the scales, with its error band. */
 import type { AxisInfo, ChartData, FigureInfo, Sample, SampleGroup, Spread } from '../../api/chart.ts';
 import type { Cell, ChartModelAxis, ChartPoint, ChartSeries } from '../../api/report.ts';
+import { equalWithinRounding } from '../../base/numbers/rounding.ts';
+import { isOmitted } from '../drawing/log-scale.ts';
 
 export type Scale = 'linear' | 'log';
 /** With fewer values, the scale cannot be derived from their distances. */
@@ -46,7 +48,7 @@ export const chartAxis = ({ label, unit, better }: FigureInfo | AxisInfo, scale:
   ...(better && { better }),
 });
 
-/** Whether a value can be drawn. Logarithmic scales omit 0 and negative values; the table still has them. */
+/** Whether a value has a position on a scale. Charts should keep other values too: drawings show or count them. */
 export function fitsScale(value: number | string, scale: Scale): boolean {
   return scale === 'linear' || typeof value === 'string' || value > 0;
 }
@@ -64,12 +66,11 @@ export interface PlaceOptions {
  * read.
  */
 export function pointsOf(samples: readonly Sample[], options: PlaceOptions): ChartPoint[] {
-  const { xScale, yScale, height = 'y', band = 'none' } = options;
+  const { yScale, height = 'y', band = 'none' } = options;
   const found = new Map<number | string, ChartPoint>();
   for (const { values, spread } of samples) {
     const [place, y] = [chartPlace(values.x), values[height]];
     if (place === undefined || typeof y !== 'number') continue;
-    if (!fitsScale(place, xScale) || !fitsScale(y, yScale)) continue;
     found.set(place, { x: place, y, ...bandAround(spread?.[height], band, yScale) });
   }
   return [...found.values()];
@@ -85,7 +86,7 @@ export function chartPlace(x: Cell | undefined): number | string | undefined {
  * because the confidence interval of a few different runs can extend to 0 or below.
  */
 function bandAround(spread: Spread | undefined, band: Band, scale: Scale): Pick<ChartPoint, 'low' | 'high'> {
-  if (!spread || band === 'none' || spread.min === spread.max) return {};
+  if (!spread || band === 'none' || equalWithinRounding(spread.min, spread.max)) return {};
   const { mean, min, max } = spread;
   if (spread.isOfWorkers && scale === 'log' && min <= 0) return { low: mean, high: max };
   if (spread.isOfLaw || spread.isOfWorkers) return { low: min, high: max };
@@ -142,7 +143,9 @@ export function verticalsOf({ lists }: ChartData, xScale: Scale): { readonly nam
   return (lists.xReference ?? []).flatMap(({ label, groups }) => {
     const named = groups.flatMap(({ name, samples }) =>
       samples.flatMap(({ values: { xReference: x } }) =>
-        typeof x === 'number' && fitsScale(x, xScale) ? [{ name: name ? `${label}, ${name}` : label, x }] : [],
+        typeof x === 'number' && !isOmitted(x, { scale: xScale })
+          ? [{ name: name ? `${label}, ${name}` : label, x }]
+          : [],
       ),
     );
     const found = [...new Map(named.map((line) => [line.x, line])).values()];

@@ -1,5 +1,6 @@
 /** Finds lines that coincide; lower ones are drawn wider to stay visible. */
 import type { ChartModelAxis, ChartSeries } from '../../api/report.ts';
+import { ROUNDING_TOLERANCE } from '../../base/numbers/rounding.ts';
 
 /** Fraction of the height of the chart below which lines overlap. */
 const CLOSE = 0.008;
@@ -23,9 +24,10 @@ export function coveredBy(series: readonly ChartSeries[], { scale, range }: Char
   const span =
     all.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY) -
     all.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
+  const close = Math.max(CLOSE * span, ROUNDING_TOLERANCE * (scale === 'log' ? 1 : Math.abs(all[0])));
   const runsAlong = (line: Map<number | string, number>, other: Map<number | string, number>) => {
     let n = 0;
-    for (const [x, y] of line) if (Math.abs((other.get(x) ?? Number.NaN) - y) <= CLOSE * span) n++;
+    for (const [x, y] of line) if (other.get(x) === y || Math.abs((other.get(x) ?? Number.NaN) - y) <= close) n++;
     return n > 1 && n >= MOST_OF_IT * line.size;
   };
   return heights.map((line, i) => {

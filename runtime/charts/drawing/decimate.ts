@@ -3,7 +3,8 @@
  * last point are kept, which paints the same pixels if an interval is a pixel wide ("M4", Jugel, Jerzak, Hackenbroich
  * and Markl 2014).
  */
-import type { ChartSeries } from '../../api/report.ts';
+import type { ChartPoint, ChartSeries, SeriesChartModel } from '../../api/report.ts';
+import { segmentsOf } from './log-scale.ts';
 
 interface XY {
   readonly x: number;
@@ -13,9 +14,11 @@ interface XY {
 /** `points` must ascend in x. `place` maps x to the scale of the axis: the identity or a logarithm. */
 export function decimate<P extends XY>(points: readonly P[], nStretches: number, place: (x: number) => number): P[] {
   if (points.length <= 2 * nStretches) return [...points];
+  // On a logarithmic axis, the points up to x = 0 lie in no interval.
+  const first = points.findIndex(({ x }) => Number.isFinite(place(x)));
+  if (first > 0) return [...points.slice(0, first), ...decimate(points.slice(first), nStretches, place)];
   const from = place(points[0].x);
   const width = place(points[points.length - 1].x) - from;
-  // A logarithmic axis can have its first point at minus infinity, which leaves no intervals.
   if (!(Number.isFinite(width) && width > 0)) return [...points];
   const stretchOf = ({ x }: XY) => Math.min(nStretches - 1, Math.floor((nStretches * (place(x) - from)) / width));
   const kept: P[] = [];
@@ -37,9 +40,10 @@ export function decimate<P extends XY>(points: readonly P[], nStretches: number,
 /** Number of intervals: about the width of a chart in pixels. */
 const STRETCHES = 1000;
 
-/** The points of a line without those that nobody can see. `scale` is that of the x axis. */
-export function thinned({ points }: ChartSeries, scale: 'linear' | 'log'): ChartSeries['points'] {
-  if (points.length <= 2 * STRETCHES || !points.every((point) => typeof point.x === 'number')) return points;
-  const place = scale === 'log' ? Math.log : (x: number) => x;
-  return decimate(points as { x: number; y: number }[], STRETCHES, place);
+/** The parts of a line between its gaps, without the points that nobody can see. */
+export function thinnedSegments({ points }: ChartSeries, model: SeriesChartModel): readonly (readonly ChartPoint[])[] {
+  const segments = segmentsOf(points, model);
+  if (points.length <= 2 * STRETCHES || !points.every((point) => typeof point.x === 'number')) return segments;
+  const place = model.x.scale === 'log' ? Math.log : (x: number) => x;
+  return segments.map((segment) => decimate(segment as readonly XY[], STRETCHES, place));
 }

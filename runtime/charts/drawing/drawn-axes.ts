@@ -1,9 +1,14 @@
 /** The positions, values and units of the axes of a chart, computed once, so that everything that draws it agrees. */
 
-import type { SeriesChartModel } from '../../api/report.ts';
+import type { ChartModelAxis, SeriesChartModel } from '../../api/report.ts';
+import { extent } from '../../base/numbers/extent.ts';
+import { equalWithinRounding } from '../../base/numbers/rounding.ts';
 import { type AxisFormat, axisFormat, axisTitle } from '../../base/units/axis-format.ts';
+import type { ZeroEdge } from '../../base/units/axis-ticks.ts';
+import { distinctLabels } from '../../base/units/distinct-digits.ts';
 import { formatQuantity, shownUnit } from '../../base/units/format.ts';
 import { FORMS } from './chart-forms.ts';
+import { isDrawn, isOmitted, zeroEdge } from './log-scale.ts';
 import { shortLabels } from './short-labels.ts';
 
 export interface DrawnAxes {
@@ -11,12 +16,14 @@ export interface DrawnAxes {
   readonly groups: readonly (number | string)[] | undefined;
   /** The text at a group, with what distinguishes it from the others. */
   labelOf(this: void, group: number | string): string;
-  /** All numeric x values in base units; empty if there are groups. */
+  /** The drawn x positions in base units; empty if there are groups. */
   readonly xs: readonly number[];
-  /** All y values, with the ends of error bands. */
+  /** The heights that the y axis must include, with the ends of error bands. */
   readonly ys: readonly number[];
-  /** Present if a logarithmic axis has the value 0: its lower end, where that value is drawn. */
-  readonly zeroAt: number | undefined;
+  /** For each logarithmic axis that shows the value 0. */
+  readonly zero: { readonly x: ZeroEdge | undefined; readonly y: ZeroEdge | undefined };
+  /** The position on the x scale at which a value is drawn. */
+  positionOf(this: void, x: number): number;
   /** The height at which a value is drawn. */
   heightOf(this: void, y: number): number;
   readonly x: AxisFormat;
@@ -25,8 +32,8 @@ export interface DrawnAxes {
   readonly titles: { readonly along: string; readonly up: string };
 }
 
-/** On a logarithmic axis, 0 is drawn this many times lower than the smallest positive value. */
-const BELOW_LEAST = 3;
+/** With more bands, each is too faint to be worth the room that the lines would lose. */
+const MAX_FITTED_BANDS = 6;
 
 const known = new WeakMap<SeriesChartModel, DrawnAxes>();
 
@@ -40,35 +47,80 @@ export function drawnAxes(model: SeriesChartModel): DrawnAxes {
 export const groupLabel = (group: number | string, unit: string): string =>
   typeof group === 'number' ? formatQuantity(group, unit) : group;
 
-function workedOut({ kind, x, y, series, places = [], contours, verticals = [] }: SeriesChartModel): DrawnAxes {
+function workedOut(model: SeriesChartModel): DrawnAxes {
+  const { kind, x, y, series, places = [], contours, verticals = [] } = model;
   const points = series.flatMap((one) => one.points);
-  const heights = contours?.heights?.map(([right, up]) => [right, up] as const) ?? [];
-  const rings = [...heights, ...(contours?.levels.flatMap((level) => level.rings.flat()) ?? [])];
   const at = points.map((point) => point.x);
   const hasScale = !FORMS[kind].isGrouped && at.every((place) => typeof place === 'number');
   const groups = hasScale ? undefined : inOrder([...new Set([...places, ...at])]);
-  const xs = hasScale
-    ? [...(at as number[]), ...rings.map(([right]) => right), ...verticals.map((line) => line.x)]
-    : [];
-  const values = [...points.map((point) => point.y), ...rings.map(([, up]) => up)];
-  const least = values.reduce((a, b) => (b > 0 ? Math.min(a, b) : a), Number.POSITIVE_INFINITY);
-  const zeroAt = y.scale === 'log' && values.includes(0) && Number.isFinite(least) ? least / BELOW_LEAST : undefined;
-  const heightOf = (value: number): number => (value === 0 ? (zeroAt ?? 0) : value);
-  const ys = values.map(heightOf);
-  const [xFormat, yFormat] = [axisFormat(x, xs), axisFormat(y, ys)];
-  const texts = (groups ?? []).map((group) => groupLabel(group, shownUnit(x)));
+  const corners = [...(contours?.heights ?? []), ...(contours?.levels.flatMap((level) => level.rings.flat()) ?? [])];
+  const all = [...points, ...corners.map(([right, up]) => ({ x: right, y: up }))];
+  const positions = hasScale ? [...all, ...verticals].map((point) => Number(point.x)) : [];
+  // A zoom or a limit on x leaves out the start of a curve, also at 0.
+  const isStartCut = positions.some((position) => position > 0 && position <= (x.range?.[0] ?? 0));
+  const along = placement(isStartCut ? { scale: x.scale } : x, positions);
+  const heights = all.filter((point) => isDrawn(point, model)).map((point) => point.y);
+  const up = placement(y, heights, bandEnds(model));
+  const xFormat = axisFormat(x, along.values);
+  const yFormat = axisFormat(y, heights.map(up.place));
+  const texts = distinctLabels(groups ?? [], shownUnit(x));
   const labels = new Map(shortLabels(texts).map((label, i) => [groups?.[i], label]));
   return {
     groups,
     labelOf: (group) => labels.get(group) ?? groupLabel(group, shownUnit(x)),
-    xs,
-    ys: [...ys, ...points.flatMap(({ low, high }) => [low, high].filter((end) => end !== undefined))],
-    zeroAt,
-    heightOf,
+    xs: along.values,
+    ys: up.values,
+    zero: { x: isStartCut ? undefined : along.zero, y: up.zero },
+    positionOf: along.place,
+    heightOf: up.place,
     x: xFormat,
     y: yFormat,
     titles: { along: groups ? axisTitle(x) : xFormat.title, up: yFormat.title },
   };
+}
+
+interface Placement {
+  /** The positions that the axis must include. */
+  readonly values: readonly number[];
+  readonly zero?: ZeroEdge;
+  place(this: void, value: number): number;
+}
+
+/** Moves 0 to the edge of a logarithmic axis, and values that all differ only by rounding to one position. */
+function placement(
+  axis: Pick<ChartModelAxis, 'scale' | 'range'>,
+  ofMarks: readonly number[],
+  ofBands: readonly number[] = [],
+): Placement {
+  const values = [...ofMarks, ...ofBands].filter((value) => !isOmitted(value, axis));
+  if (axis.scale === 'log' && ofMarks.includes(0)) {
+    const edge = zeroEdge(values);
+    const zero = { ...edge, at: axis.range?.[0] ?? edge.at };
+    const place = (value: number): number => (value <= 0 ? zero.at : value);
+    // An axis with only zeros still needs an upper end.
+    return { values: Number.isFinite(zero.least) ? values.map(place) : [zero.at, 10 * zero.at], zero, place };
+  }
+  const [min, max] = extent(values);
+  const isConstant = equalWithinRounding(min, max);
+  const place = (value: number): number => {
+    // A band or a contour that reaches beyond a logarithmic axis ends at its edge.
+    if (axis.scale === 'log' && value <= 0) return axis.range?.[0] ?? min;
+    return isConstant && equalWithinRounding(value, min) ? min : value;
+  };
+  return { values: values.map(place), place };
+}
+
+/** The ends of the error bands, as far as they extend the y axis. */
+function bandEnds(model: SeriesChartModel): readonly number[] {
+  const banded = model.series.filter(({ points }) => points.some(({ low }) => low !== undefined));
+  if (FORMS[model.kind].isConnected && banded.length > MAX_FITTED_BANDS) return [];
+  return banded
+    .flatMap(({ points, bandLimits: { min, max } = {} }) =>
+      points
+        .filter((point) => isDrawn(point, model))
+        .flatMap(({ y, low = y, high = y }) => [Math.max(low, min ?? low), Math.min(high, max ?? high)]),
+    )
+    .filter((end) => model.y.scale === 'linear' || end > 0);
 }
 
 /** Numbers ascend; labels keep the order of the grid. */

@@ -2,7 +2,7 @@
 
 import type { ChartSeries, Facet, HeatmapModel, SeriesChartModel } from '../../api/report.ts';
 import { andList } from '../../base/text/and-list.ts';
-import { colourScale } from './colour-scale.ts';
+import { allCells, type ColouredCells, colourScale } from './colour-scale.ts';
 
 /** `plots` have the same form and axes. */
 export function joinFacets(
@@ -51,12 +51,12 @@ export function facetsOf(model: SeriesChartModel): readonly SeriesChartModel[] {
 }
 
 /** The heatmaps of a grid, or the chart itself. All have the limits of the common colour scale. */
-export function heatmapsOf(model: HeatmapModel): readonly HeatmapModel[] {
+export function heatmapsOf(model: HeatmapModel): readonly (HeatmapModel & ColouredCells)[] {
   const { facets, incomplete: _incomplete, caption: _caption, ...shared } = model;
   if (!facets) return [model];
   const { range } = colourScale(model);
   const value = { ...model.value, ...(range && { limits: { min: range[0], max: range[1] } }) };
-  return facets.plots.map(({ title, cells }) => ({ ...shared, title, value, cells }));
+  return facets.plots.map(({ title, cells }) => ({ ...shared, title, value, cells, cellsOfGrid: allCells(model) }));
 }
 
 /** A plot with the legend of the whole grid. Chosen settings that differ are listed in the order of the plots. */

@@ -15,9 +15,11 @@ export function exactCell(cell: Cell | undefined, unit: string): string | undefi
   return unit ? `${cell} ${unit}` : String(cell);
 }
 
-/** Three digits, for the cells of a heatmap; empty for a missing value. */
-export function shortCell(value: number | null, unit: string): string {
+/** For the cells of a heatmap; empty for a missing value. */
+export function shortCell(value: number | null, unit: string, digits = 3): string {
   if (value === null) return '';
   const isLong = unit === '' && Math.abs(value) >= 1e5;
-  return isLong ? value.toExponential(1).replace('e+', 'e') : formatQuantity(value, unit, 3);
+  return isLong
+    ? value.toExponential(digits > 3 ? digits - 1 : 1).replace('e+', 'e')
+    : formatQuantity(value, unit, digits);
 }

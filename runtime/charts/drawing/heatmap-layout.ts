@@ -1,8 +1,8 @@
 /** Computes the positions of all parts of a heatmap in px, for the screen, saved images, pointer and keyboard. */
 
 import type { HeatmapModel } from '../../api/report.ts';
+import { distinctLabels } from '../../base/units/distinct-digits.ts';
 import { shownUnit } from '../../base/units/format.ts';
-import { readableCell } from './format-cell.ts';
 import type { Rectangle } from './shape.ts';
 
 export interface Tick {
@@ -46,8 +46,8 @@ const TICK_GAP = 8;
 export function heatmapLayout({ x, y }: Pick<HeatmapModel, 'x' | 'y'>, options: LayoutOptions): HeatmapLayout {
   const { width, fontSize, measure } = options;
   const line = Math.round(fontSize * 1.5);
-  const xLabels = x.values.map((value) => readableCell(value, shownUnit(x)));
-  const yLabels = y.values.map((value) => readableCell(value, shownUnit(y)));
+  const xLabels = distinctLabels(x.values, shownUnit(x));
+  const yLabels = distinctLabels(y.values, shownUnit(y));
   const widest = (labels: readonly string[]) => labels.reduce((most, label) => Math.max(most, measure(label)), 0);
 
   const left = Math.ceil(widest(yLabels) + TICK_GAP + 6);

@@ -1,7 +1,8 @@
 /** The cells, axes and colour scale of a heatmap as shapes. */
 
 import type { HeatmapModel } from '../../api/report.ts';
-import { shownUnit } from '../../base/units/format.ts';
+import { distinctDigits } from '../../base/units/distinct-digits.ts';
+import { commonUnit } from '../../base/units/format.ts';
 import type { ColourScale } from './colour-scale.ts';
 import { shortCell } from './format-cell.ts';
 import { hatchLines } from './hatch.ts';
@@ -43,7 +44,10 @@ function cellShapes(
   scale: ColourScale,
   { measure, fontSize }: TextSize,
 ): readonly Shape[] {
-  const texts = model.cells.map((row) => row.map((value) => shortCell(value, shownUnit(model.value))));
+  const unit = commonUnit(model.value, model.cells.flat());
+  const [min, max] = scale.range ?? [0, 0];
+  const digits = distinctDigits([min, (min + max) / 2, max], unit, 3);
+  const texts = model.cells.map((row) => row.map((value) => shortCell(value, unit, digits)));
   const widest = texts.flat().reduce((most, text) => Math.max(most, measure(text)), 0);
   const sample = layout.cell(0, 0);
   // Either all cells show their value or none.
@@ -105,7 +109,11 @@ export function colourBar(
   // Strips instead of a gradient, because gradients interpolate in sRGB. They overlap, to avoid gaps between them.
   const strips = Array.from({ length: nStrips }, (_, i): Shape => {
     const strip = { ...bar, y: bar.y + i * size, height: Math.min(2 * size, (nStrips - i) * size) };
-    return { lines: [rectangle(strip)], isClosed: true, fill: { ink: { value: 1 - i / Math.max(1, nStrips - 1) } } };
+    return {
+      lines: [rectangle(strip)],
+      isClosed: true,
+      fill: { ink: { value: scale.isConstant ? 0.5 : 1 - i / Math.max(1, nStrips - 1) } },
+    };
   });
   const labels = ticks.flatMap(({ label, share }): readonly Shape[] => {
     const y = Math.round(bar.y + (1 - share) * (bar.height - 1)) + 0.5;

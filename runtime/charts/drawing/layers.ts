@@ -5,6 +5,8 @@
 import type { ChartPoint, ChartSeries, SeriesChartModel } from '../../api/report.ts';
 import { FORMS, styleOf } from './chart-forms.ts';
 import { drawnAxes } from './drawn-axes.ts';
+import { levelLabels } from './legend.ts';
+import { isDrawn, isOmitted, segmentsOf } from './log-scale.ts';
 import type { Plot } from './plot.ts';
 import type { Label, Lines, Point, Shape } from './shape.ts';
 
@@ -32,14 +34,20 @@ export function layersBelow(model: SeriesChartModel, plot: Plot, pointed?: strin
 
 export function layersAbove(model: SeriesChartModel, plot: Plot): readonly Shape[] {
   if (!FORMS[model.kind].isGrouped) return extensionMarks(model, plot);
-  return [...levelsAcross(model, plot), ...missing(model, plot), ...unreached(model, plot), ...whiskers(model, plot)];
+  return [
+    ...levelsAcross(model, plot),
+    ...missing(model, plot),
+    ...barsWithoutHeight(model, plot),
+    ...unreached(model, plot),
+    ...whiskers(model, plot),
+  ];
 }
 
 /** A circle at the first point of a curve that includes the last value of a seed that has reached its target. */
 function extensionMarks(model: SeriesChartModel, plot: Plot): readonly Lines[] {
   return model.series.flatMap((series, index) => {
     const point = firstExtended(series);
-    if (!point) return [];
+    if (!point || !isDrawn(point, model)) return [];
     const circle = Array.from({ length: CIRCLE.nCorners }, (_, k): Point => {
       const angle = (2 * Math.PI * k) / CIRCLE.nCorners;
       return [plot.x(point.x) + CIRCLE.radius * Math.cos(angle), plot.y(point.y) + CIRCLE.radius * Math.sin(angle)];
@@ -59,12 +67,14 @@ function bands(model: SeriesChartModel, plot: Plot, pointed: string | undefined)
   const all = banded(model);
   const drawn = pointed === undefined ? all : all.filter(([, { name }]) => name === pointed);
   const opacity = BAND_OPACITY * Math.min(1, (MOST_BANDS / Math.max(1, drawn.length)) ** 1.5);
+  const outline = (points: readonly ChartPoint[]): readonly Point[] => [
+    ...points.map(({ x, y, high = y }): Point => [plot.x(x), plot.y(high)]),
+    ...points.map(({ x, y, low = y }): Point => [plot.x(x), plot.y(low)]).reverse(),
+  ];
   return drawn.map(([index, series]) => {
     const { ink } = styleOf(model, series, index);
-    const above = series.points.map(({ x, y, high = y }): Point => [plot.x(x), plot.y(high)]);
-    const below = series.points.map(({ x, y, low = y }): Point => [plot.x(x), plot.y(low)]);
     return {
-      lines: [[...above, ...below.reverse()]],
+      lines: segmentsOf(series.points, model).map(outline),
       isClosed: true,
       fill: { ink, opacity },
       // The edge distinguishes overlapping bands, also without colour.
@@ -75,9 +85,9 @@ function bands(model: SeriesChartModel, plot: Plot, pointed: string | undefined)
 
 function whiskers(model: SeriesChartModel, plot: Plot): readonly Lines[] {
   return banded(model).map(([index, { points }]) => ({
-    lines: points.flatMap(({ x, low, high }): readonly (readonly Point[])[] => {
+    lines: points.flatMap(({ x, y, low, high }): readonly (readonly Point[])[] => {
       const middle = plot.middle(index, x);
-      if (low === undefined || high === undefined || !Number.isFinite(middle)) return [];
+      if (low === undefined || high === undefined || !Number.isFinite(middle) || isOmitted(y, model.y)) return [];
       const [from, to] = [plot.y(low), plot.y(high)];
       const end = (at: number): readonly Point[] => [
         [middle - WHISKER, at],
@@ -107,7 +117,7 @@ function levelsAcross(model: SeriesChartModel, plot: Plot): readonly Lines[] {
     let before: number | undefined;
     for (const [place, group] of groups.entries()) {
       const height = valueAt(series, group);
-      if (height !== undefined) {
+      if (height !== undefined && !isOmitted(height, model.y)) {
         const [left, y] = [plot.area.x + place * room, plot.y(height)];
         if (height !== before) lines.push([[left, y]]);
         lines[lines.length - 1].push([left + room, y]);
@@ -130,13 +140,28 @@ function missing(model: SeriesChartModel, { area, measure }: Plot): readonly Lab
     model.series.flatMap(({ role, points }) => (role === undefined ? points.map(({ x }) => x) : [])),
   );
   for (const { x } of model.unreached ?? []) if (x !== undefined) filled.add(x);
-  // On a logarithmic axis the value may be 0, so only a dash is shown.
+  // Stored charts with a logarithmic axis can lack the value 0, so only a dash is shown.
   const isSure = model.y.scale === 'linear' && measure(NO_VALUE) < room - 8;
   return groups.flatMap((group, place): Label[] => {
     if (filled.has(group)) return [];
     const at: Point = [area.x + (place + 0.5) * room, area.y + area.height - 4];
     return [{ text: isSure ? NO_VALUE : '\u2013', at, ink: 'faint', align: 'middle', baseline: 'bottom' }];
   });
+}
+
+/** Tells the value 0 from a negative value on a logarithmic axis, where neither has a bar. */
+function barsWithoutHeight(model: SeriesChartModel, plot: Plot): readonly Label[] {
+  if (model.y.scale !== 'log') return [];
+  const foot = plot.area.y + plot.area.height - 4;
+  return model.series.flatMap((series, index) =>
+    series.points.flatMap(({ x, y }): Label[] => {
+      if (series.role || y > 0) return [];
+      const { ink } = styleOf(model, series, index);
+      return [
+        { text: y === 0 ? '0' : '< 0', at: [plot.middle(index, x), foot], ink, align: 'middle', baseline: 'bottom' },
+      ];
+    }),
+  );
 }
 
 /** A cross in the place of each bar whose run has not reached the condition of `until`. */
@@ -154,14 +179,15 @@ function unreached(model: SeriesChartModel, plot: Plot): readonly Label[] {
 function contourLines({ contours }: SeriesChartModel, plot: Plot): readonly Lines[] {
   if (!contours) return [];
   const { levels, value } = contours;
-  return levels.map(({ level, rings }, k) => {
+  const labels = levelLabels(contours);
+  return levels.map(({ rings }, k) => {
     const ink = { value: (k + 1) / levels.length };
     return {
       lines: rings.map((ring) => ring.map(([x, y]): Point => [plot.x(x), plot.y(y)])),
       isClosed: true,
       fill: { ink, opacity: CONTOUR_OPACITY },
       stroke: { ink, width: 1.25 },
-      title: `${value.label} = ${Number(level.toPrecision(3))}`,
+      title: `${value.label} = ${labels[k]}`,
     };
   });
 }

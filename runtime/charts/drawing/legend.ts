@@ -1,7 +1,8 @@
 /** The legend of a chart: a sample of each named series, and the values of contours. */
 
-import type { SeriesChartModel } from '../../api/report.ts';
-import { formatQuantity, shownUnit } from '../../base/units/format.ts';
+import type { ContourModel, SeriesChartModel } from '../../api/report.ts';
+import { distinctLabels } from '../../base/units/distinct-digits.ts';
+import { commonUnit, formatQuantity, shownUnit } from '../../base/units/format.ts';
 import { FORMS, styleOf } from './chart-forms.ts';
 import { legendPlot } from './facets.ts';
 import { hatchedBar } from './marks.ts';
@@ -41,12 +42,16 @@ function labelOf({ isStacked, timeline, series, y }: SeriesChartModel, index: nu
   return points.length === 1 && !timeline ? `${name} ${formatQuantity(points[0].y, shownUnit(y), 3)}` : name;
 }
 
+export function levelLabels({ levels, value }: ContourModel): readonly string[] {
+  const heights = levels.map(({ level }) => level);
+  return distinctLabels(heights, commonUnit(value, heights), 3);
+}
+
 /** Lowest level first. */
 export function levelLegend({ contours }: Pick<SeriesChartModel, 'contours'>): readonly LegendEntry[] {
   if (!contours) return [];
-  const { levels, value } = contours;
-  return levels.map(({ level }, k) => {
-    const name = formatQuantity(Number(level.toPrecision(3)), value.unit);
+  const { levels } = contours;
+  return levelLabels(contours).map((name, k) => {
     return {
       name,
       label: name,
@@ -64,8 +69,10 @@ export function sampleOf(model: SeriesChartModel, index: number): readonly Shape
   const { ink, opacity, line, marker, hatch } = styleOf(model, series, index);
   const middle = SAMPLE.height / 2;
   if (hatch !== undefined) return hatchedBar(BOX, { ink, hatch });
-  // The lines of an earlier run have the colours of several series, so their sample has none of them.
-  const own: Ink = series.role === 'earlier' ? 'text' : ink;
+  // If the lines of an earlier run have several colours, their common sample has none of them.
+  const isMixed =
+    series.role === 'earlier' && model.series.some(({ name, like }) => name === series.name && like !== series.like);
+  const own: Ink = isMixed ? 'text' : ink;
   const isOpen = marker !== undefined && (marker.isHollow || isStrokes(marker.shape));
   const ends = [
     [1, middle],

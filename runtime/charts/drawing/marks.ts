@@ -4,9 +4,10 @@ import type { ChartSeries, SeriesChartModel } from '../../api/report.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { FORMS, styleOf } from './chart-forms.ts';
 import { coveredBy } from './coinciding.ts';
-import { thinned } from './decimate.ts';
+import { thinnedSegments } from './decimate.ts';
 import { drawnAxes, groupLabel } from './drawn-axes.ts';
 import { hatched } from './hatch.ts';
+import { isDrawn, segmentsOf } from './log-scale.ts';
 import type { Plot } from './plot.ts';
 import { isStrokes, MOST_MARKED, type SeriesStyle } from './series-style.ts';
 import { type Point, type Rectangle, rectangle, type Shape } from './shape.ts';
@@ -17,6 +18,8 @@ const LARGEST_RADIUS = 11;
 const WIDEST_BAR = 56;
 /** px that a line is wider for each line that covers it. */
 export const WIDER = 3;
+/** px of a point between two gaps, which has no line. */
+export const DOT_RADIUS = 2.5;
 
 /** Factors of the size of markers: in a figure for a paper, and in a scatter chart with many points. */
 const ON_PAPER = 0.8;
@@ -53,10 +56,10 @@ export function marksOf(model: SeriesChartModel, plot: Plot): readonly Shape[] {
       if (isGrouped && series.role === 'reference') return [];
       const style = styleOf(model, series, index);
       if (style.hatch !== undefined) return barShapes(model, index, style, plot);
-      const points = isConnected ? thinned(series, model.x.scale) : series.points;
-      const places = points.map(({ x, y }): Point => [plot.x(x), plot.y(y)]);
-      const crowd = crowdOf(places, style, scale, (index + 0.5) / model.series.length);
-      return pointShapes({ ...series, points }, places, style, crowd, nAbove[index]);
+      const segments = isConnected ? thinnedSegments(series, model) : segmentsOf(series.points, model);
+      const lines = segments.map((segment) => segment.map(({ x, y }): Point => [plot.x(x), plot.y(y)]));
+      const crowd = crowdOf(lines.flat(), style, scale, (index + 0.5) / model.series.length);
+      return pointShapes({ ...series, points: segments.flat() }, lines, style, crowd, nAbove[index]);
     });
 }
 
@@ -87,7 +90,7 @@ function crowdOf(places: readonly Point[], { line }: SeriesStyle, scale: number,
 /** `nAbove` coinciding lines are drawn above this one, so it is wider. */
 function pointShapes(
   { name, points }: ChartSeries,
-  places: readonly Point[],
+  lines: readonly (readonly Point[])[],
   { ink, line, marker, opacity }: SeriesStyle,
   { marked, scale }: Crowd,
   nAbove = 0,
@@ -96,16 +99,20 @@ function pointShapes(
   // The white edge of a small marker would erase what is below it.
   const edge = scale < 1 ? undefined : { ink: 'background' as const, width: 1, opacity };
   const stroke = isOpen ? { ink, width: 2 * scale, opacity } : edge;
+  const places = lines.flat();
+  const withMarker = new Set(marker ? marked.map((i) => places[i]) : []);
+  const isolated = lines.flatMap((part) => (part.length === 1 && !withMarker.has(part[0]) ? part : []));
   return [
     ...(line && places.length > 0
       ? [
           {
-            lines: [places],
+            lines,
             stroke: { ink, dash: line.dash, width: line.width + WIDER * nAbove, opacity },
             title: name,
           },
         ]
       : []),
+    ...isolated.map((at): Shape => ({ marker: 'circle', at, radius: DOT_RADIUS, fill: { ink, opacity }, title: name })),
     ...(marker ? marked : []).map((i): Shape => {
       const { size } = points[i];
       const radius = scale * (size === undefined ? marker!.radius : radiusOfSize(size));
@@ -122,17 +129,19 @@ function barShapes(model: SeriesChartModel, index: number, { ink, hatch }: Serie
   const { area } = plot;
   const { width } = barsBeside(model, area.width / groups.length);
   const foot = yAxis.scale === 'log' ? area.y + area.height : plot.y(0);
-  return points.flatMap(({ x, y }): readonly Shape[] => {
-    const top = plot.y(y);
-    const bar: Rectangle = {
-      x: plot.middle(index, x) - width / 2 + 1,
-      y: Math.min(top, foot),
-      width: width - 2,
-      height: Math.abs(foot - top),
-    };
-    const title = `${name}, ${groupLabel(x, shownUnit(xAxis))}: ${groupLabel(y, shownUnit(yAxis))}`;
-    return hatchedBar(bar, { ink, hatch }, title);
-  });
+  return points
+    .filter((point) => isDrawn(point, model))
+    .flatMap(({ x, y }): readonly Shape[] => {
+      const top = plot.y(y);
+      const bar: Rectangle = {
+        x: plot.middle(index, x) - width / 2 + 1,
+        y: Math.min(top, foot),
+        width: width - 2,
+        height: Math.abs(foot - top),
+      };
+      const title = `${name}, ${groupLabel(x, shownUnit(xAxis))}: ${groupLabel(y, shownUnit(yAxis))}`;
+      return hatchedBar(bar, { ink, hatch }, title);
+    });
 }
 
 export function hatchedBar(bar: Rectangle, { ink, hatch = 0 }: SeriesStyle, title?: string): readonly Shape[] {

@@ -3,7 +3,7 @@
 import type { ChartModel, HeatmapModel, SeriesChartModel } from '../../api/report.ts';
 import { axisTitle } from '../../base/units/axis-format.ts';
 import { withinLimits } from '../drawing/axis-limits.ts';
-import { chartNote } from '../drawing/chart-note.ts';
+import { chartNote, plotNote } from '../drawing/chart-note.ts';
 import { clipped } from '../drawing/clip-shapes.ts';
 import { colourScale } from '../drawing/colour-scale.ts';
 import { drawnAxes } from '../drawing/drawn-axes.ts';
@@ -49,7 +49,10 @@ export function chartDrawing(chart: ChartModel, isAlone: boolean): Drawing {
   const height = chart.kind !== 'heatmap' && chart.isPlane ? Math.min(width, PLOT.plane) : usual;
   const title = texts(isAlone ? chart.title : '', 0, width, { isBold: true });
   const top = title.bottom + 4;
-  const body = table && cells ? tableWithNote(cells, table.note, top, width) : plotsOf(chart, top, width, height);
+  const body =
+    table && cells
+      ? tableWithNote(cells, table.note, top, width)
+      : withNote(plotsOf(chart, top, width, height), chartNote(chart), width);
   const shapes = moved([...title.shapes, ...body.shapes], margin, margin);
   return { width: width + 2 * margin, height: Math.ceil(body.bottom) + 2 * margin, shapes };
 }
@@ -69,21 +72,21 @@ function tableWithNote({ shapes, height }: Drawing, text: string, top: number, w
 }
 
 function plotsOf(chart: ChartModel, top: number, width: number, height: number): Part {
-  if (chart.kind === 'heatmap') return withNote(heatmapGrid(chart, top, width), chart, width);
+  if (chart.kind === 'heatmap') return heatmapGrid(chart, top, width);
   if (chart.networks) {
     const drawn = networkShapes(chart.networks, width, { measure, line: LINE });
-    return withNote({ shapes: moved(drawn.shapes, 0, top), bottom: top + drawn.height }, chart, width);
+    return { shapes: moved(drawn.shapes, 0, top), bottom: top + drawn.height };
   }
   if (chart.isStacked) return stacked(chart, top, width);
   const key = legend(chart, top, width);
   const plots = chart.facets
-    ? withNote(facetGrid(chart, key.bottom, width), chart, width)
+    ? facetGrid(chart, key.bottom, width)
     : series(withinLimits(chart), key.bottom, width, height);
   return { shapes: [...key.shapes, ...plots.shapes], bottom: plots.bottom };
 }
 
-function withNote({ shapes, bottom }: Part, chart: ChartModel, width: number): Part {
-  const note = texts(chartNote(chart), bottom, width);
+function withNote({ shapes, bottom }: Part, text: string, width: number): Part {
+  const note = texts(text, bottom, width);
   return { shapes: [...shapes, ...note.shapes], bottom: note.bottom };
 }
 
@@ -105,7 +108,7 @@ export function facetGrid(chart: SeriesChartModel, top: number, width: number): 
     const heads = row.map(({ title }) => texts(title, from, own - 24, { align: 'middle', isBold: true }, own / 2 + 12));
     const below = Math.max(...heads.map((head) => head.bottom)) - 4;
     row.forEach((plot, column) => {
-      const part = series(plot, below, own, height, titles.length > 1);
+      const part = withNote(series(plot, below, own, height, titles.length > 1), plotNote(plot), own);
       parts.push({ ...part, shapes: moved([...heads[column].shapes, ...part.shapes], column * (own + FACET.gap), 0) });
     });
   }
@@ -129,7 +132,7 @@ function series(chart: SeriesChartModel, top: number, width: number, height: num
     area.x + area.width / 2,
   );
   const shapes = [...up.shapes, ...axes(ticks, area, labels), ...marks, ...along.shapes];
-  return withNote({ shapes, bottom: along.bottom }, chart, width);
+  return { shapes, bottom: along.bottom };
 }
 
 function stacked(chart: SeriesChartModel, top: number, width: number): Part {

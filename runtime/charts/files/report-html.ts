@@ -11,7 +11,7 @@ import { measuredText } from '../../base/units/measured-text.ts';
 import { answerBelow } from '../drawing/answer.ts';
 import { answersOfSearches } from '../drawing/search-answer.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
-import { cellText, seedMeans, seedsNote } from '../tables/seed-means.ts';
+import { cellText, type ShownColumn, seedMeans, seedsNote, withUnitSystems } from '../tables/seed-means.ts';
 import { tableColumns, tellingAxes } from '../tables/table-columns.ts';
 import { chartSvg } from './chart-svg.ts';
 
@@ -126,14 +126,27 @@ function claimsOf({ expectations }: ExperimentReport): string {
 function tableOf(whole: ExperimentReport): string {
   const report = seedMeans(whole);
   const { asked, telling, folded } = tableColumns(report);
-  const main = foldedTable('Results', [...tellingAxes(report), ...asked, ...telling], report.rows, seedsNote(whole));
+  const main = foldedTable(
+    'Results',
+    [...tellingAxes(report), ...withUnitSystems([...asked, ...telling], report.rows)],
+    report.rows,
+    seedsNote(whole),
+  );
   if (folded.length === 0 && report === whole) return main;
-  return main + foldedTable('All columns of each run', [...whole.axes, ...whole.metrics], whole.rows, '');
+  return (
+    main +
+    foldedTable(
+      'All columns of each run',
+      [...whole.axes, ...withUnitSystems(whole.metrics, whole.rows)],
+      whole.rows,
+      '',
+    )
+  );
 }
 
 function foldedTable(
   name: string,
-  columns: ExperimentReport['axes'],
+  columns: readonly ShownColumn[],
   rows: ExperimentReport['rows'],
   about: string,
 ): string {
@@ -142,7 +155,7 @@ function foldedTable(
   return `<details><summary>${name}${about && `: ${about}`}</summary><div class="scroll">${table}</div>${cut}</details>`;
 }
 
-function tableWith(columns: ExperimentReport['axes'], rows: ExperimentReport['rows']): string {
+function tableWith(columns: readonly ShownColumn[], rows: ExperimentReport['rows']): string {
   const head = columns.map(({ name }) => `<th scope="col">${escapeMarkup(name)}</th>`).join('');
   const body = rows.map((row) => {
     const cells = columns.map((column) => ((row[column.name] ?? null) === null ? '' : cellText(row, column)));

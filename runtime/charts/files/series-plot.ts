@@ -26,17 +26,21 @@ export interface SeriesPlot {
 
 /** `size` is about that of the plot, in px. */
 export function seriesPlot(model: SeriesChartModel, size: Pick<Rectangle, 'width' | 'height'>): SeriesPlot {
-  const { groups, labelOf, heightOf, xs, ys } = drawnAxes(model);
+  const { groups, labelOf, positionOf, heightOf, zero, xs, ys } = drawnAxes(model);
   const { fromZero, isGrouped, room: margin = 0 } = FORMS[model.kind];
   const room = model.contours ? 0 : margin;
   const x = groups
     ? chartScale({ ...model.x, unit: '', scale: 'linear' }, [0, groups.length])
-    : chartScale(model.x, model.x.range ?? xs, model.x.range ? {} : { room });
-  const y = chartScale(model.y, model.y.range ?? ys, model.y.range ? {} : { fromZero, room: isGrouped ? 0.04 : room });
+    : chartScale(model.x, model.x.range ?? xs, { zero: zero.x, ...(!model.x.range && { room }) });
+  const y = chartScale(model.y, model.y.range ?? ys, {
+    zero: zero.y,
+    ...(!model.y.range && { fromZero, room: isGrouped ? 0.04 : room }),
+  });
   // The marks of a zoomed chart go beyond the plot, and are cut afterwards.
   const inside = (share: number): number => (model.y.range ? share : Math.min(1, Math.max(0, share)));
   const placeOf = new Map(groups?.map((group, i) => [group, i + 0.5]));
-  const shareOf = (value: number | string) => x.share(groups ? (placeOf.get(value) ?? Number.NaN) : (value as number));
+  const shareOf = (value: number | string) =>
+    x.share(groups ? (placeOf.get(value) ?? Number.NaN) : positionOf(value as number));
   return {
     ticks: {
       x: groups
@@ -73,6 +77,6 @@ export function seriesPlot(model: SeriesChartModel, size: Pick<Rectangle, 'width
 
 /** Writes `10⁻⁴` instead of `1e-4`, as papers do, if all ticks are powers of ten. */
 function asPowers(ticks: readonly Tick[]): readonly Tick[] {
-  if (!ticks.every(({ label }) => /^1e-?\d+$/.test(label))) return ticks;
-  return ticks.map((tick) => ({ ...tick, label: powerOfTen(Number(tick.label.slice(2))) }));
+  if (!ticks.every(({ label }) => /^(0|1e-?\d+)$/.test(label))) return ticks;
+  return ticks.map((tick) => (tick.label === '0' ? tick : { ...tick, label: powerOfTen(Number(tick.label.slice(2))) }));
 }

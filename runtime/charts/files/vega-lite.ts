@@ -11,10 +11,10 @@ import type {
   HeatmapModel,
   SeriesChartModel,
 } from '../../api/report.ts';
-import { axisTitle } from '../../base/units/axis-format.ts';
 import { withinLimits } from '../drawing/axis-limits.ts';
 import { FORMS } from '../drawing/chart-forms.ts';
-import { colourScale } from '../drawing/colour-scale.ts';
+import { valuesNote } from '../drawing/chart-note.ts';
+import type { ColouredCells } from '../drawing/colour-scale.ts';
 import { facetColumns, facetsOf, heatmapsOf, legendPlot } from '../drawing/facets.ts';
 import { firstExtended } from '../drawing/layers.ts';
 import { withChosen } from '../drawing/series-looks.ts';
@@ -23,6 +23,7 @@ import { cutAxis } from '../drawing/timeline-rows.ts';
 import { networksView } from '../network/networks-vega-lite.ts';
 import { type SummaryTable, summaryTable } from '../tables/summary-table.ts';
 import { columnWidths } from './summary-shapes.ts';
+import { colourEncoding, positionEncoding, quantity, titleOf } from './vega-lite-scales.ts';
 
 export const SCHEMA = 'https://vega.github.io/schema/vega-lite/v6.json';
 
@@ -62,9 +63,11 @@ function firstFigure({ experiment, axes, metrics }: ExperimentReport): Specifica
 
 function viewOf(chart: ChartModel): Specification {
   const text = unicodeText(chart.title);
-  const lines = [chart.kind === 'heatmap' && chart.summary ? '' : chart.caption, chart.incomplete].flatMap((line) =>
-    line ? unicodeText(line) : [],
-  );
+  const lines = [
+    chart.kind === 'heatmap' && chart.summary ? '' : chart.caption,
+    chart.incomplete,
+    valuesNote(chart),
+  ].flatMap((line) => (line ? unicodeText(line) : []));
   const title =
     lines.length > 0
       ? { title: { text: text || ' ', subtitle: lines.length > 1 ? lines : lines[0] } }
@@ -86,7 +89,7 @@ function viewOf(chart: ChartModel): Specification {
   const { series: entries } = legendPlot(chart);
   const plots = facetsOf(chart).map((plot) => {
     const series = plot.series.map((one, i) => ({ ...one, name: unicodeText(withChosen(one.name, entries[i])) }));
-    return { title: unicodeText(plot.title), view: seriesView(withinLimits(drawable({ ...plot, series }))) };
+    return { title: unicodeText(plot.title), view: seriesView(withinLimits({ ...plot, series })) };
   });
   if (!chart.facets) return { ...title, ...SIZE, ...plots[0].view };
   return { ...title, ...gridOf(plots) };
@@ -117,29 +120,6 @@ function tableView(table: SummaryTable): Specification {
   };
 }
 
-/** A logarithmic scale of Vega-Lite draws nothing at all if one value is 0. */
-function drawable(chart: SeriesChartModel): SeriesChartModel {
-  if (chart.y.scale !== 'log') return chart;
-  return { ...chart, series: chart.series.map((one) => ({ ...one, points: one.points.filter(({ y }) => y > 0) })) };
-}
-
-const titleOf = (axis: ChartModelAxis): string => `${unicodeText(axisTitle(axis))}${axis.unit && ` [${axis.unit}]`}`;
-
-/** Sizes and bandwidths get SI prefixes, such as 4M, because the data are in base units. 0.85 stays 0.85. */
-function quantity(field: string, axis: ChartModelAxis, more: Specification = {}): Specification {
-  const log = axis.scale === 'log' && { type: 'log', ...(axis.unit === 'B' && { base: 2 }) };
-  const zoom = axis.range && { domain: axis.range, nice: false, zero: false };
-  const scale = (log || zoom) && { scale: { ...log, ...zoom } };
-  return {
-    field,
-    type: 'quantitative',
-    title: titleOf(axis),
-    axis: { format: axis.unit.startsWith('B') ? '~s' : '.6~g' },
-    ...scale,
-    ...more,
-  };
-}
-
 const place = (field: string, axis: ChartModelAxis): Specification => ({
   field,
   type: 'ordinal',
@@ -147,24 +127,20 @@ const place = (field: string, axis: ChartModelAxis): Specification => ({
   sort: null,
 });
 
-function fieldView({ x, y, value, cells }: HeatmapModel): Specification {
+function fieldView(chart: HeatmapModel & ColouredCells): Specification {
+  const { x, y, cells } = chart;
+  const colours = colourEncoding(chart);
   const values = cells.flatMap((row, r) =>
-    row.flatMap((cell, c) => (cell === null ? [] : [{ x: x.values[c], y: y.values[r], value: cell }])),
+    row.flatMap((cell, c) => (cell === null ? [] : [{ x: x.values[c], y: y.values[r], ...colours.fieldsOf(cell) }])),
   );
-  const domain = value.limits && colourScale({ value, cells }).range;
-  const scale = {
-    scheme: 'viridis',
-    ...(value.scale === 'log' && { type: 'log' }),
-    ...(domain && { domain, clamp: true }),
-  };
   const isUp = y.values.every((at) => typeof at === 'number');
   return {
     data: { values },
-    mark: { type: 'rect', tooltip: true },
+    mark: { type: 'rect', tooltip: colours.tooltip },
     encoding: {
       x: place('x', x),
       y: { ...place('y', y), ...(isUp && { sort: 'descending' }) },
-      color: { field: 'value', type: 'quantitative', title: titleOf(value), scale },
+      color: colours.channel,
     },
   };
 }
@@ -177,8 +153,11 @@ function seriesView(chart: SeriesChartModel): Specification {
   const points = series.flatMap((one) => one.points);
   const { isGrouped, isConnected, mark } = FORMS[kind];
   const isNamed = isGrouped || points.some((point) => typeof point.x === 'string');
-  const along = isNamed ? place('x', x) : quantity('x', x);
-  const up = quantity('y', y);
+  const { channel, fieldsOf, tooltip } = positionEncoding(chart);
+  const along = isNamed ? place('x', x) : channel('x');
+  const up = channel('y');
+  const placedRows = (one: ChartSeries): Specification[] =>
+    rowsOf(one).map((row, i) => ({ ...row, ...fieldsOf(one.points[i]) }));
   const color = { field: 'series', type: 'nominal', title: null, sort: series.map(({ name }) => name) };
   const clip = (x.range || y.range) && { clip: true };
   const layerOf = (role: ChartSeries['role'], mark: Specification, encoding: Specification = {}): Specification[] => {
@@ -186,7 +165,7 @@ function seriesView(chart: SeriesChartModel): Specification {
     if (own.length === 0) return [];
     return [
       {
-        data: { values: own.flatMap(rowsOf) },
+        data: { values: own.flatMap(placedRows) },
         mark: { ...mark, ...clip },
         encoding: { x: along, y: up, color, ...encoding },
       },
@@ -197,9 +176,9 @@ function seriesView(chart: SeriesChartModel): Specification {
     size: { field: 'size', type: 'quantitative', legend: null },
   };
   const banded = series.map((one) => ({ ...one, points: one.points.filter(({ low }) => low !== undefined) }));
-  const bands = banded.flatMap(rowsOf);
-  const extended = series.flatMap((one) => rowsOf({ ...one, points: [firstExtended(one) ?? []].flat() }));
-  const ends = { x: along, y: quantity('low', y), y2: { field: 'high' }, color };
+  const bands = banded.flatMap(placedRows);
+  const extended = series.flatMap((one) => placedRows({ ...one, points: [firstExtended(one) ?? []].flat() }));
+  const ends = { x: along, y: channel('low'), y2: { field: channel('high').field }, color };
   return {
     layer: [
       ...(bands.length > 0
@@ -214,11 +193,11 @@ function seriesView(chart: SeriesChartModel): Specification {
       ...layerOf('earlier', { type: isConnected ? 'line' : 'point', opacity: 0.45 }, { detail: { field: 'of' } }),
       ...layerOf(
         undefined,
-        { ...mark, tooltip: true, ...(isConnected && { point: points.length < 1000 }) },
+        { ...mark, tooltip, ...(isConnected && { point: points.length < 1000 }) },
         { ...beside, ...area },
       ),
       ...layerOf('reference', isGrouped ? { type: 'tick', thickness: 2 } : { type: 'line', strokeDash: [6, 4] }),
-      ...layerOf('measured', { type: 'point', tooltip: true }),
+      ...layerOf('measured', { type: 'point', tooltip }),
       ...(extended.length > 0
         ? [
             {
@@ -229,7 +208,7 @@ function seriesView(chart: SeriesChartModel): Specification {
           ]
         : []),
       ...verticals.map(({ name, x: at, before }) => ({
-        data: { values: [{ x: before ?? at, name: unicodeText(name) }] },
+        data: { values: [{ x: before ?? at, drawnX: fieldsOf({ x: at, y: 0 }).drawnX, name: unicodeText(name) }] },
         mark: { type: 'rule', strokeDash: [6, 4], tooltip: true },
         encoding: { x: before === undefined ? along : { ...along, bandPosition: 0 } },
       })),
@@ -290,16 +269,13 @@ function rowsOf({ name, earlierName, points }: ChartSeries): Specification[] {
 }
 
 /** Vega-Lite has no contour lines, so the points from which they were computed are drawn in colour. */
-function heightsView({ x, y, contours }: SeriesChartModel): Specification {
-  const { heights = [], value } = contours!;
-  const scale = { scheme: 'viridis', ...(value.scale === 'log' && { type: 'log' }) };
+function heightsView(chart: SeriesChartModel): Specification {
+  const { heights = [], value } = chart.contours!;
+  const { channel, fieldsOf, tooltip } = positionEncoding(chart);
+  const colours = colourEncoding({ value, cells: [heights.map(([, , height]) => height)] });
   return {
-    data: { values: heights.map(([right, up, height]) => ({ x: right, y: up, value: height })) },
-    mark: { type: 'square', size: 300, tooltip: true },
-    encoding: {
-      x: quantity('x', x),
-      y: quantity('y', y),
-      color: { field: 'value', type: 'quantitative', title: titleOf(value), scale },
-    },
+    data: { values: heights.map(([x, y, height]) => ({ x, y, ...fieldsOf({ x, y }), ...colours.fieldsOf(height) })) },
+    mark: { type: 'square', size: 300, tooltip: tooltip === true ? colours.tooltip : tooltip },
+    encoding: { x: channel('x'), y: channel('y'), color: colours.channel },
   };
 }

@@ -1,6 +1,7 @@
 /** The points of a chart as a table, for its CSV file and for the table below it in the panel. */
 
 import type { Cell, ChartModel, ChartModelAxis, ChartPoint, HeatmapModel, NetworksModel } from '../../api/report.ts';
+import { drawnAxes } from '../drawing/drawn-axes.ts';
 import { quantitiesOf } from './summary-table.ts';
 
 export interface ChartTable {
@@ -22,8 +23,10 @@ export function chartTable(chart: ChartModel): ChartTable {
   if (series.length === 0 && contours?.heights)
     return { columns: [...position, columnOf(contours.value)], rows: contours.heights };
   // A zoom shows part of the x axis, and of a scatter plot also part of the y axis.
-  const isShown = (point: ChartPoint): boolean =>
-    isInside(point.x, chart.x) && (chart.kind !== 'scatter' || isInside(point.y, y));
+  const { zero } = drawnAxes(chart);
+  const isOn = (axis: 'x' | 'y', point: ChartPoint): boolean =>
+    isInside(point[axis], chart[axis]) || (point[axis] === 0 && zero[axis] !== undefined);
+  const isShown = (point: ChartPoint): boolean => isOn('x', point) && (chart.kind !== 'scatter' || isOn('y', point));
   const hasBand = series.some(({ points }) => points.some(({ low }) => low !== undefined));
   return {
     columns: [

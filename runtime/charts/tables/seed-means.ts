@@ -8,7 +8,14 @@ import {
   type ReportColumn,
 } from '../../api/report.ts';
 import { spreadOf } from '../../base/expr/intervals.ts';
-import { bestUnit, formatNumber, formatQuantity, shownUnit } from '../../base/units/format.ts';
+import {
+  bestUnit,
+  commonSystem,
+  formatNumber,
+  formatQuantity,
+  shownUnit,
+  type UnitSystem,
+} from '../../base/units/format.ts';
 import { readableCell } from '../drawing/format-cell.ts';
 import { boundIn, markBound, withBounds } from './bound-marks.ts';
 import { pointKey } from './point-key.ts';
@@ -85,11 +92,24 @@ export function seedsNote(report: ExperimentReport): string {
   return `means of ${seeds} seeds ± their 95 % confidence interval${missing}`;
 }
 
+export interface ShownColumn extends Omit<ReportColumn, 'shownAs'> {
+  readonly shownAs?: UnitSystem;
+}
+
+/** The metrics with one system of units for each column. Axes do not need this: they keep their values as written. */
+export function withUnitSystems(metrics: readonly ReportColumn[], rows: readonly Row[]): readonly ShownColumn[] {
+  return metrics.map((metric) => {
+    const cells = rows.map((row) => row[metric.name]);
+    const shownAs = commonSystem(cells, shownUnit(metric));
+    return shownAs ? { ...metric, shownAs } : metric;
+  });
+}
+
 /** `31.2 s`, with an interval `31.2 ± 0.8 s`, or as a bound `≤ 65 GB/s`. */
-export const cellText = (row: Row, column: ReportColumn): string =>
+export const cellText = (row: Row, column: ShownColumn): string =>
   markBound(valueText(row, column), boundIn(row, column.name));
 
-function valueText(row: Row, column: ReportColumn): string {
+function valueText(row: Row, column: ShownColumn): string {
   const [cell, interval, unit] = [row[column.name], intervalIn(row, column.name), shownUnit(column)];
   if (interval === undefined || typeof cell !== 'number') return readableCell(cell, unit);
   const shared = bestUnit(cell, unit);

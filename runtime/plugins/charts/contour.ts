@@ -41,7 +41,7 @@ loss of a problem behind its particles, use \`scatter\`.`,
   },
   examples: ['contour(x: size, y: latency, value: time, scale: log, xScale: log)'],
   build: ({ x, y, value, scale, levels, xScale, yScale }, data) => {
-    const { title, cells } = cellsOf(x, y, data, scale);
+    const { title, cells } = cellsOf(x, y, data);
     const axes = { x: chartAxis(x, sweepScale(xScale, x.values)), y: chartAxis(y, sweepScale(yScale, y.values)) };
     const columns = ascending(x.values);
     const rows = ascending(y.values);

@@ -21,7 +21,7 @@ the value depends on further axes, these are fixed at their first value, which t
   },
   examples: ['heatmap(x: size, y: alg, value: efficiency)'],
   build: ({ x, y, value, scale }, data) => {
-    const { title, cells } = cellsOf(x, y, data, scale);
+    const { title, cells } = cellsOf(x, y, data);
     return {
       kind: 'heatmap',
       title,

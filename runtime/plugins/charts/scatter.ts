@@ -8,7 +8,6 @@ import {
   chartPlace,
   FACET_PARAM,
   FIGURE_PARAMS,
-  fitsScale,
   nameOfGroup,
   OVERLAY_PARAM,
   REFERENCE_PARAM,
@@ -96,7 +95,6 @@ behind the points. Both axes then have the same scale.`,
         const { y: up, size } = values;
         const right = chartPlace(values.x);
         if (right === undefined || typeof up !== 'number') return [];
-        if (!fitsScale(right, xScale) || !fitsScale(up, yScale)) return [];
         const share = typeof size === 'number' && largest > 0 ? { size: Math.max(0, size) / largest } : {};
         return [{ x: right, y: up, ...share }];
       }),

@@ -9,7 +9,7 @@ import { measuredText } from '../../base/units/measured-text.ts';
 import { answerBelow } from '../../charts/drawing/answer.ts';
 import { answersOfSearches } from '../../charts/drawing/search-answer.ts';
 import { stacksInWords } from '../../charts/drawing/stacks-in-words.ts';
-import { cellText, seedsNote } from '../../charts/tables/seed-means.ts';
+import { cellText, seedsNote, withUnitSystems } from '../../charts/tables/seed-means.ts';
 import { mentionedColumns } from '../../charts/tables/table-columns.ts';
 
 /** A longer table takes more room than it is worth; the charts are described above it. */
@@ -27,7 +27,9 @@ export function writeReport(report: ExperimentReport, { lets, notes }: ReportDet
   const { experiment, title, answer, charts, expectations, failures } = report;
   const shown = mentionedColumns(report, lets).report;
   const { rows } = shown;
-  const columns = columnsOf(shown);
+  const columns = columnsOf(shown).flatMap((column) =>
+    shown.axes.includes(column) ? column : withUnitSystems([column], rows),
+  );
   const table = rows
     .slice(0, MOST_ROWS)
     .map((row) =>

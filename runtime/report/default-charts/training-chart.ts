@@ -5,7 +5,7 @@ import type { Experiment, Figure } from '../../api/plan.ts';
 import type { ChartModel, ChartSeries, SeriesChartModel } from '../../api/report.ts';
 import { namesIn } from '../../base/expr/walk.ts';
 import { formatQuantity } from '../../base/units/format.ts';
-import { byX, type Scale, scaleFor } from '../../charts/build/series.ts';
+import { type Scale, scaleFor } from '../../charts/build/series.ts';
 import { type FinishedPoint, meanOf } from '../finished-points.ts';
 import { incompleteRuns } from '../incomplete-runs.ts';
 import type { Results } from '../results.ts';
@@ -72,7 +72,7 @@ export function historyChart(
   const yScale = scaleFor([...all.map(({ y }) => y), ...limits].filter((y) => y !== 0));
   const end = lines.reduce((max, line) => Math.max(max, line.at(-1)?.x ?? 0), 0);
   const last = Math.min(end, right);
-  const drawn = linear && yScale === 'log' ? withZeros(draw('log'), linear) : linear;
+  const drawn = linear && yScale === 'log' ? draw('log') : linear;
   const series: readonly ChartSeries[] = [
     ...points.map(({ point }, i) => ({
       ...(drawn?.series[point] ?? { name: '', points: lines[i] }),
@@ -113,13 +113,4 @@ function finalValues(expr: Expr, timed: boolean, results: Results, points: reado
     const [x, y] = [meanOf(point, timed ? 'elapsedTime' : 'steps'), centreOf(expr, point.point).value];
     return x !== undefined && typeof y === 'number' ? [{ x, y }] : [];
   });
-}
-
-/** Adds the points with the value 0, which a logarithmic chart has left out. */
-function withZeros(chart: SeriesChartModel, linear: SeriesChartModel): SeriesChartModel {
-  const series = chart.series.map((one, i) => ({
-    ...one,
-    points: [...one.points, ...linear.series[i].points.flatMap(({ x, y }) => (y === 0 ? { x, y } : []))].sort(byX),
-  }));
-  return { ...chart, series };
 }

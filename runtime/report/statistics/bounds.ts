@@ -16,6 +16,7 @@ import { FOLDS } from '../../base/expr/folds.ts';
 import { FUNCTIONS } from '../../base/expr/functions.ts';
 import { type Missing, NoValue } from '../../base/expr/point-scope.ts';
 import { itemsIn } from '../../base/expr/substitute.ts';
+import { compareTolerantly } from '../../base/expr/tolerant.ts';
 import type { CallExpr } from '../../base/expr/walk.ts';
 import { MONOTONIC, MONOTONIC_IN_ITEMS } from './directions.ts';
 import { RAW } from './quantities.ts';
@@ -28,17 +29,20 @@ const INFINITY = Number.POSITIVE_INFINITY;
 export const ANY: Bounds = [-INFINITY, INFINITY];
 
 /** The values of both sides of `<`, `<=`, `>` or `>=` that are least favourable to it, if it holds even for them. */
-function provenSides({ operator, left, right }: Comparison, scope: Scope): Sides | undefined {
+function provenSides(comparison: Comparison, scope: Scope): Sides | undefined {
+  const { operator, left, right } = comparison;
   const isLess = operator.startsWith('<');
   const [smaller, larger] = isLess ? [left, right] : [right, left];
   const [, high] = boundsOf(smaller, scope);
   // A diverged run loses against one that arrived, but gives no factor by which it does.
   const missing = isPlainMetric(smaller) && isPlainMetric(larger) ? valueOrMissing(larger, scope) : undefined;
   const low = typeof missing === 'object' && missing.isUnreachable ? INFINITY : boundsOf(larger, scope)[0];
-  const holds = Number.isFinite(high) && (high < low || (operator.endsWith('=') && high === low));
-  if (!holds) return undefined;
-  return isLess ? [high, low] : [low, high];
+  const sides: Sides = isLess ? [high, low] : [low, high];
+  return Number.isFinite(high) && holdsFor(comparison, sides) ? sides : undefined;
 }
+
+export const holdsFor = ({ operator, isTolerant }: Comparison, sides: Sides): boolean =>
+  isTolerant ? compareTolerantly(operator, ...sides) : arithmetic(operator, ...sides) === true;
 
 /** For each comparison, the two inequalities of which either decides it. */
 const DECIDING: Readonly<Partial<Record<BinaryOperator, readonly BinaryOperator[]>>> = {
@@ -145,7 +149,7 @@ function boundsOfListCall(call: CallExpr, scope: Scope): Bounds {
 
 function boundsOfBranch({ condition, whenTrue, whenFalse }: Extract<Expr, { op: 'if' }>, scope: Scope): Bounds {
   const sides = condition.op === 'binary' && decidingSides(condition, scope);
-  const holds = sides ? Number(arithmetic(condition.operator, ...sides)) : valueOrMissing(condition, scope);
+  const holds = sides ? Number(holdsFor(condition, sides)) : valueOrMissing(condition, scope);
   return typeof holds === 'number' ? boundsOf(holds ? whenTrue : whenFalse, scope) : ANY;
 }
 

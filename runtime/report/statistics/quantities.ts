@@ -6,6 +6,8 @@ import type { Direction } from '../../api/run.ts';
 import { asCurveValue } from '../../base/expr/curve-value.ts';
 import type { FoldExpr } from '../../base/expr/evaluate.ts';
 import { createNormalizer } from '../../base/expr/normal-form.ts';
+import { OPERATORS } from '../../base/expr/operators.ts';
+import { withTolerance } from '../../base/expr/tolerant.ts';
 import { mapParts, namesIn, partsOf, readsOtherRuns } from '../../base/expr/walk.ts';
 import { withDirection, withoutDirections } from '../../base/expr/with-direction.ts';
 import { visibleMetrics } from '../visible-metrics.ts';
@@ -20,7 +22,7 @@ export interface Quantities {
   /**
    * The form in which an expression is evaluated: its normal form, in which columns without metrics keep their names.
    * Folds know whether they select the best value, and rates such as `bytesSent / steps` read raw values,
-   * because they are no costs.
+   * because they are no costs. Comparisons of metrics ignore rounding errors.
    */
   resolve(expr: Expr): Expr;
   directionOf(expr: Expr): Direction | undefined;
@@ -86,7 +88,7 @@ export function createQuantities(
   }
 
   function annotate(expr: Expr, loops: Loops): Expr {
-    const inner = mapParts(expr, (part) => annotate(part, loopsIn(expr, loops)));
+    const inner = tolerantOfMetrics(mapParts(expr, (part) => annotate(part, loopsIn(expr, loops))));
     if (inner.op === 'fold') {
       const better = inferDirection(inner.target, context, loops) ?? suggestedDirection(inner);
       return better && inner.fn === BEST_FOLDS[better] ? { ...inner, selectsBest: true } : inner;
@@ -95,6 +97,15 @@ export function createQuantities(
     // An equation such as `steps == 200` says what a run did, and ranks nothing.
     const isRaw = inner.operator === '==' || (inner.operator === '/' && partsOf(inner).every(readsCost));
     return isRaw && runsRead(inner) === 'one' ? withRawCosts(inner) : inner;
+  }
+
+  /** Loops and functions that are not written out can compare a metric under another name. */
+  function tolerantOfMetrics(expr: Expr): Expr {
+    const mayCompare =
+      expr.op === 'binary'
+        ? OPERATORS[expr.operator]?.isComparison
+        : expr.op === 'comprehension' || (expr.op === 'apply' && !expr.better) || 'definition' in expr;
+    return mayCompare && [...namesIn(expr)].some(context.isMetric) ? withTolerance(expr) : expr;
   }
 
   function suggestedDirection(fold: FoldExpr): Direction | undefined {

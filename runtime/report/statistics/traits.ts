@@ -6,7 +6,7 @@ import type { MetricInfo } from '../../api/run.ts';
 import { PAYLOAD_METRICS, TEAM_METRICS, TIME_METRICS, TRAINING_METRICS } from '../../api/training.ts';
 import { goalOf } from '../../charts/drawing/metric-goal.ts';
 
-const OF_TRAINING: readonly MetricInfo[] = [
+export const OF_TRAINING: readonly MetricInfo[] = [
   ...TRAINING_METRICS,
   ...TIME_METRICS,
   ...PAYLOAD_METRICS,

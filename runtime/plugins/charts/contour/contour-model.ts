@@ -1,6 +1,7 @@
 /** Computes contour lines of values on a grid by marching squares (d3-contour), in the coordinates of the axes. */
 import { contours } from 'd3-contour';
 import type { ChartModelAxis, ContourModel } from '../../../api/report.ts';
+import { equalWithinRounding } from '../../../charts/index.ts';
 
 export interface HeightGrid {
   /** Coordinates of the columns and rows, ascending. */
@@ -13,15 +14,19 @@ export interface HeightGrid {
 /** `count` levels between the lowest and the highest value, evenly spaced on the scale of `value`. */
 export function contourModel({ xs, ys, values }: HeightGrid, value: ChartModelAxis, nLevels: number): ContourModel {
   const isLog = value.scale === 'log';
-  const place = (height: number | null) => {
-    if (height === null || (isLog && height <= 0)) return Number.NaN;
-    return isLog ? Math.log(height) : height;
+  const known = values
+    .flat()
+    .filter((height): height is number => Number.isFinite(height) && (!isLog || Number(height) > 0));
+  const least = known.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
+  const most = known.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY);
+  if (known.length === 0 || equalWithinRounding(least, most)) return { value, levels: [] };
+  const place = (height: number | null): number => {
+    if (height === null) return Number.NaN;
+    // On a logarithmic scale, 0 lies below all levels, and a negative value is a gap.
+    return isLog ? Math.log(height === 0 ? least : height) : height;
   };
   const heights = values.flat().map(place);
-  const known = heights.filter(Number.isFinite);
-  const low = known.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
-  const high = known.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY);
-  if (!(low < high)) return { value, levels: [] };
+  const [low, high] = [place(least), place(most)];
   const thresholds = Array.from({ length: nLevels }, (_, k) => low + ((high - low) * (k + 1)) / (nLevels + 1));
   const march = contours().size([xs.length, ys.length]).smooth(true);
   const levels = thresholds.map((threshold) => {

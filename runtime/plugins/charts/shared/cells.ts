@@ -2,7 +2,6 @@
  * Arranges a figure over two axes as a grid. If it reads further axes, their first value is used, which the title says.
  */
 import type { AxisInfo, ChartData } from '../../../api/chart.ts';
-import { fitsScale, type Scale } from '../../../charts/index.ts';
 
 export interface Cells {
   /** Includes the values of further axes. */
@@ -12,7 +11,7 @@ export interface Cells {
 }
 
 /** Selects one value of each further axis instead of a mean, so that every cell is the result of a run. */
-export function cellsOf(x: AxisInfo, y: AxisInfo, { title, groups }: ChartData, scale: Scale): Cells {
+export function cellsOf(x: AxisInfo, y: AxisInfo, { title, groups }: ChartData): Cells {
   const [first] = groups;
   const cells = y.values.map(() => x.values.map((): number | null => null));
   const columnOf = new Map(x.values.map((value, i) => [value, i]));
@@ -21,7 +20,7 @@ export function cellsOf(x: AxisInfo, y: AxisInfo, { title, groups }: ChartData, 
     const column = columnOf.get(label(values.x));
     const row = rowOf.get(label(values.y));
     const value = values.value;
-    if (row === undefined || column === undefined || typeof value !== 'number' || !fitsScale(value, scale)) continue;
+    if (row === undefined || column === undefined || typeof value !== 'number') continue;
     // Points that only differ in axes that the figure does not read are equal.
     cells[row][column] ??= value;
   }

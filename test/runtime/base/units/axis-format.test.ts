@@ -6,7 +6,7 @@ describe('axis format', () => {
     const format = axisFormat({ label: 'busBandwidth', unit: 'B/s', scale: 'linear' }, [3e6, 12.5e9]);
     assert.equal(format.title, 'busBandwidth [GB/s]');
     assert.equal(12.5e9 / format.factor, 12.5);
-    assert.equal(format.tick(12.5), '12.5');
+    assert.equal(format.labels([12.5])[0], '12.5');
   });
 
   it('sizes on a linear axis have binary units', () => {
@@ -29,14 +29,14 @@ describe('axis format', () => {
 
   it('ticks of a logarithmic axis have units: sizes are powers of two, times have the digits 1, 2, 5', () => {
     const size = axisFormat({ label: 'size', unit: 'B', scale: 'log' }, []);
-    assert.deepEqual(size.ticks?.(2 ** 15, 2 ** 20, 3).map(size.tick), ['32 KiB', '128 KiB', '512 KiB']);
+    assert.deepEqual(size.labels(size.ticks!(2 ** 15, 2 ** 20, 3)), ['32 KiB', '128 KiB', '512 KiB']);
     const time = axisFormat({ label: 'time', unit: 's', scale: 'log' }, []);
-    assert.deepEqual(time.ticks?.(1e-6, 1e-5, 9).map(time.tick), ['1 µs', '2 µs', '5 µs', '10 µs']);
+    assert.deepEqual(time.labels(time.ticks!(1e-6, 1e-5, 9)), ['1 µs', '2 µs', '5 µs', '10 µs']);
   });
 
   it('large plain numbers are powers of ten', () => {
     const log = axisFormat({ label: 'error', unit: '', scale: 'log' }, [0.1, 2e16]);
-    assert.deepEqual([0.1, 100_000, 1e11, 2e16].map(log.tick), ['1e-1', '1e5', '1e11', '2e16']);
-    assert.equal(axisFormat({ label: 'steps', unit: '', scale: 'linear' }, [2e7]).tick(12_500_000), '1.25e7');
+    assert.deepEqual(log.labels([0.1, 100_000, 1e11, 2e16]), ['1e-1', '1e5', '1e11', '2e16']);
+    assert.equal(axisFormat({ label: 'steps', unit: '', scale: 'linear' }, [2e7]).labels([12_500_000])[0], '1.25e7');
   });
 });
