@@ -11,7 +11,7 @@ import type { Missing, PointScope } from '../base/expr/point-scope.ts';
 import { withTolerance } from '../base/expr/tolerant.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { equalWithinRounding } from '../base/numbers/rounding.ts';
-import { distinctDigits } from '../base/units/distinct-digits.ts';
+import { digitsBeside } from '../base/units/distinct-digits.ts';
 import { commonSystem, DIGITS, formatQuantity } from '../base/units/format.ts';
 import { type Assessment, assess, type Known, worse } from './assess.ts';
 import { assessAtEnds, hasRanges } from './ends-of-ranges.ts';
@@ -86,7 +86,7 @@ function precisionOf({
   limit,
   unit,
 }: Pick<Known, 'measured' | 'limit' | 'unit'>): Pick<ClaimResult, 'digits' | 'shownAs'> {
-  const digits = distinctDigits([measured, limit], unit);
+  const digits = digitsBeside(measured, limit, unit);
   if (digits === DIGITS) return {};
   const system = commonSystem([limit], unit);
   return { digits, ...((system === 'GB' || system === 'GiB/s') && { shownAs: system }) };

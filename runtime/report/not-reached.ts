@@ -5,7 +5,7 @@ import type { Experiment } from '../api/plan.ts';
 import type { SummaryRecord } from '../api/run.ts';
 import { normalForm } from '../base/expr/normal-form.ts';
 import type { PointScope } from '../base/expr/point-scope.ts';
-import { distinctDigits } from '../base/units/distinct-digits.ts';
+import { digitsBeside } from '../base/units/distinct-digits.ts';
 import { formatQuantity } from '../base/units/format.ts';
 import { assess } from './assess.ts';
 
@@ -22,7 +22,7 @@ export function notReached(
   if (diverged) return `not reached: the run diverged ${after}`;
   const found = assess(normalForm(condition), scope, columns);
   if (!found.known || found.measured === null) return `not reached ${after}`;
-  const figure = formatQuantity(found.measured, found.unit, distinctDigits([found.measured, found.limit], found.unit));
+  const figure = formatQuantity(found.measured, found.unit, digitsBeside(found.measured, found.limit, found.unit));
   // Neighbours have no mean iterate, so that its loss can be low enough while that of no worker is.
   return found.holds ? `not reached by a worker: ${figure} for the mean ${after}` : `not reached: ${figure} ${after}`;
 }

@@ -17,14 +17,14 @@ export interface AxisTick {
   readonly label: string;
 }
 
-/** How far from the edge towards the smallest value the other ticks begin, so that they do not touch the label 0. */
-const CLEARANCE = 0.8;
+/** The other ticks keep away from the label 0, by a fraction of the gap to the smallest value or of the whole axis. */
+const CLEARANCE = { ofGap: 0.8, ofAxis: 0.25 } as const;
 
 /** `min` and `max` are in base units. The edge is labelled 0 unless it also cuts off positive values. */
 export function axisTicks(format: AxisFormat, min: number, max: number, nMost: number, zero?: ZeroEdge): AxisTick[] {
   if (zero && zero.at < zero.least) {
-    const from = zero.at * (zero.least / zero.at) ** CLEARANCE;
-    const others = from < max ? axisTicks(format, from, max, Math.max(2, nMost - 1)) : [];
+    const from = zero.at * Math.min((zero.least / zero.at) ** CLEARANCE.ofGap, (max / zero.at) ** CLEARANCE.ofAxis);
+    const others = Number.isFinite(zero.least) ? axisTicks(format, from, max, Math.max(2, nMost - 1)) : [];
     return [{ value: zero.at, label: '0' }, ...others];
   }
   const { factor } = format;

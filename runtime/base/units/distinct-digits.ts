@@ -18,6 +18,12 @@ export function distinctDigits(values: readonly unknown[], unit: string, least =
   return MAX_DIGITS;
 }
 
+/** For a value beside its limit. If they are close, a further digit shows by how much: 1.75007 s instead of 1.7501 s. */
+export function digitsBeside(value: number | null, limit: number | undefined, unit: string): number {
+  const digits = distinctDigits([value, limit], unit);
+  return digits === DIGITS ? DIGITS : distinctDigits([value, limit], unit, digits + 1);
+}
+
 /** A different label for each value. Texts stay as they are. */
 export function distinctLabels(values: readonly (number | string)[], unit: string, least = DIGITS): string[] {
   const digits = distinctDigits(values, unit, least);

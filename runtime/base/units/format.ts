@@ -18,7 +18,7 @@ const SHOWN: ReadonlyMap<string, readonly UnitInfo[]> = new Map([
   ['GB', UNITS.filter(({ family, symbol }) => family === 'decimal' && symbol.endsWith('B'))],
   ['GiB/s', UNITS.filter(({ family, symbol }) => family === 'binary' && symbol.endsWith('/s'))],
   ['GiB', UNITS.filter(({ family, symbol }) => symbol === 'B' || (family === 'binary' && symbol.endsWith('B')))],
-  ['GB/s', UNITS.filter(({ family, symbol }) => family === 'decimal' && symbol.endsWith('/s'))],
+  ['GB/s', UNITS.filter(({ family, symbol }) => family === 'decimal' && symbol.endsWith('B/s'))],
   ['h', UNITS.filter(({ family, symbol }) => family === 'time' && symbol !== 'us')],
   ['percent', UNITS.filter(({ family }) => family === 'percent')],
 ] satisfies [UnitSystem, unknown][]);

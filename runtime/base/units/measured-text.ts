@@ -1,7 +1,7 @@
 /** The measured value of a claim, as every view prints it. */
 import type { ClaimResult } from '../../api/report.ts';
 import { equalWithinRounding } from '../numbers/rounding.ts';
-import { distinctDigits } from './distinct-digits.ts';
+import { digitsBeside } from './distinct-digits.ts';
 import { DIGITS, formatQuantity } from './format.ts';
 
 /** `14.6 s`, or for a claim with a tolerance `14.6 s (18.7 % above 12.3 s)`. Empty if there is no value. */
@@ -12,7 +12,7 @@ export function measuredText(
   if (measured === null) return '';
   if (!sides) return format(measured, shownAs ?? unit, digits);
   const shownUnit = shownAs ?? sides.unit;
-  const ofSides = distinctDigits([sides.left, sides.right], shownUnit, digits);
+  const ofSides = Math.max(digits, digitsBeside(sides.left, sides.right, shownUnit));
   const value = format(sides.left, shownUnit, ofSides);
   if (sides.left === sides.right || (passed && equalWithinRounding(sides.left, sides.right))) return value;
   const deviation = format(measured, unit === sides.unit ? shownUnit : unit, digits);

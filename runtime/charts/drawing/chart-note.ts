@@ -23,16 +23,13 @@ export function plotNote(model: ChartModel): string {
 /** The part about values that are moved or left out. */
 export function valuesNote(model: ChartModel): string {
   const { nZeros, nNegative } = valueCounts(model);
-  const zeros = (n: number, where: string): string | false =>
-    n > 0 && `${n === 1 ? 'A value of 0 is' : `${withCommas(n)} values of 0 are`} drawn at the ${where}.`;
   const form = model.kind !== 'heatmap' && model.isStacked ? 'in stacked bars' : 'on a logarithmic scale';
   return joined([
     isOutOfView(model) && 'No current results lie in the visible range.',
-    zeros(nZeros.y, 'lower edge of the logarithmic axis'),
-    zeros(nZeros.x, 'left edge of the logarithmic axis'),
-    zeros(nZeros.value, 'lower end of the logarithmic colour scale'),
-    nNegative > 0 &&
-      `${withCommas(nNegative)} negative ${nNegative === 1 ? 'value' : 'values'} cannot be drawn ${form}.`,
+    counted(nZeros.y, 'A value of 0 is', 'values of 0 are', 'drawn at the lower edge of the logarithmic axis'),
+    counted(nZeros.x, 'A point at x = 0 is', 'points at x = 0 are', 'drawn at the left edge of the logarithmic axis'),
+    counted(nZeros.value, 'A value of 0 is', 'values of 0 are', 'at the lower end of the logarithmic colour scale'),
+    counted(nNegative, '1 negative value', 'negative values', `cannot be drawn ${form}`),
     withoutContours(model),
   ]);
 }
@@ -43,9 +40,12 @@ function withoutContours(model: ChartModel): string | false {
   const { heights, value } = model.contours;
   const values = heights.map(([, , height]) => height).filter((height) => value.scale === 'linear' || height > 0);
   const [min, max] = extent(values);
-  const subject = values.length === 1 ? '1 value is' : `${withCommas(values.length)} values are`;
-  return equalWithinRounding(min, max) && `${subject} equal to ${formatQuantity(min, shownUnit(value))}.`;
+  const predicate = `equal to ${formatQuantity(min, shownUnit(value))}`;
+  return equalWithinRounding(min, max) && counted(values.length, '1 value is', 'values are', predicate);
 }
+
+const counted = (n: number, singular: string, plural: string, predicate: string): string | false =>
+  n > 0 && `${n === 1 ? singular : `${withCommas(n)} ${plural}`} ${predicate}.`;
 
 const joined = (parts: readonly (string | false | undefined)[]): string =>
   parts

@@ -24,10 +24,12 @@ export interface ColourScale {
   readonly isConstant: boolean;
   /** Whether some cells have no colour. */
   readonly hasGaps: boolean;
+  /** Whether some of these cells have a negative value, which a logarithmic scale omits. */
+  readonly hasOmitted: boolean;
 }
 
 /** The part of the ramp between 0 and the smallest positive value of a logarithmic scale. */
-export const ZERO_SHARE = 0.2;
+const ZERO_SHARE = 0.2;
 
 export interface ColouredCells extends Pick<HeatmapModel, 'value' | 'cells' | 'facets'> {
   /** For one heatmap of a grid: the cells of all of them, which share the scale. */
@@ -64,6 +66,7 @@ export function colourScale(model: ColouredCells): ColourScale {
     hasZero,
     isConstant: !hasRange && !hasZero,
     hasGaps: !cells.every(hasColour),
+    hasOmitted: cells.some((cell) => cell !== null && isOmitted(cell, value)),
     share: (cell) => (isOn(cell) ? shareOf(limited(cell)) : cell === 0 ? 0 : undefined),
     ticks: (nMost) => [
       ...(hasZero ? [{ share: 0, label: '0' }] : []),

@@ -10,13 +10,14 @@ import { cellText } from './heatmap-cell.ts';
 import type { HeatmapLayout, Tick } from './heatmap-layout.ts';
 import { type Point, type Rectangle, rectangle, type Shape } from './shape.ts';
 
-const NO_VALUE = 'no value';
 const MAX_BAR_TICKS = 10;
+
+const gapLabel = ({ hasOmitted }: ColourScale): string => (hasOmitted ? 'omitted' : 'no value');
 
 /** All labels that the colour bar can have. Their number depends on the layout, which needs their width. */
 export function barLabelsOf(scale: ColourScale): readonly string[] {
   const ticks = Array.from({ length: MAX_BAR_TICKS }, (_, i) => scale.ticks(i + 1)).flat();
-  return [...ticks.map(({ label }) => label), ...(scale.hasGaps ? [NO_VALUE] : [])];
+  return [...ticks.map(({ label }) => label), ...(scale.hasGaps ? [gapLabel(scale)] : [])];
 }
 
 export interface TextSize {
@@ -133,6 +134,6 @@ export function colourBar(
     ...labels,
     gap(sample),
     { lines: [rectangle(sample)], isClosed: true, stroke },
-    { text: NO_VALUE, at: [right + 8, sample.y + fontSize / 2 + 0.5], ink: 'faint', baseline: 'middle' },
+    { text: gapLabel(scale), at: [right + 8, sample.y + fontSize / 2 + 0.5], ink: 'faint', baseline: 'middle' },
   ];
 }

@@ -5,6 +5,7 @@
 import type { ChartPoint, ChartSeries, SeriesChartModel } from '../../api/report.ts';
 import { FORMS, styleOf } from './chart-forms.ts';
 import { drawnAxes } from './drawn-axes.ts';
+import { isolatedHeights } from './isolated-heights.ts';
 import { levelLabels } from './legend.ts';
 import { isDrawn, isOmitted, segmentsOf } from './log-scale.ts';
 import type { Plot } from './plot.ts';
@@ -33,7 +34,7 @@ export function layersBelow(model: SeriesChartModel, plot: Plot, pointed?: strin
 }
 
 export function layersAbove(model: SeriesChartModel, plot: Plot): readonly Shape[] {
-  if (!FORMS[model.kind].isGrouped) return extensionMarks(model, plot);
+  if (!FORMS[model.kind].isGrouped) return [...extensionMarks(model, plot), ...isolatedHeights(model, plot)];
   return [
     ...levelsAcross(model, plot),
     ...missing(model, plot),

@@ -35,7 +35,7 @@ export function quantity(
 ): Specification {
   const log = axis.scale === 'log' && { type: 'log', ...(axis.unit === 'B' && { base: 2 }) };
   const range = axis.range ?? extent(values);
-  const zoom = (axis.range || zero) && { domain: range, nice: false, zero: false };
+  const zoom = (axis.range || zero) && { domain: range, nice: false, ...(!log && { zero: false }) };
   const scale = (log || zoom) && { scale: { ...log, ...zoom } };
   return { field, type: 'quantitative', title: titleOf(axis), axis: guideOf(axis, range, zero), ...scale };
 }

@@ -15,8 +15,11 @@ import { withinLimits } from '../drawing/axis-limits.ts';
 import { FORMS } from '../drawing/chart-forms.ts';
 import { valuesNote } from '../drawing/chart-note.ts';
 import type { ColouredCells } from '../drawing/colour-scale.ts';
+import { colourScale } from '../drawing/colour-scale.ts';
+import { drawnAxes } from '../drawing/drawn-axes.ts';
 import { facetColumns, facetsOf, heatmapsOf, legendPlot } from '../drawing/facets.ts';
 import { firstExtended } from '../drawing/layers.ts';
+import { isOmitted } from '../drawing/log-scale.ts';
 import { withChosen } from '../drawing/series-looks.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
 import { cutAxis } from '../drawing/timeline-rows.ts';
@@ -120,11 +123,13 @@ function tableView(table: SummaryTable): Specification {
   };
 }
 
-const place = (field: string, axis: ChartModelAxis): Specification => ({
+/** A `domain` keeps the positions at which nothing is drawn. */
+const place = (field: string, axis: ChartModelAxis, domain?: readonly (number | string)[]): Specification => ({
   field,
   type: 'ordinal',
   title: titleOf(axis),
   sort: null,
+  ...(domain && { scale: { domain } }),
 });
 
 function fieldView(chart: HeatmapModel & ColouredCells): Specification {
@@ -134,12 +139,14 @@ function fieldView(chart: HeatmapModel & ColouredCells): Specification {
     row.flatMap((cell, c) => (cell === null ? [] : [{ x: x.values[c], y: y.values[r], ...colours.fieldsOf(cell) }])),
   );
   const isUp = y.values.every((at) => typeof at === 'number');
+  const rows = isUp ? y.values.toSorted((a, b) => Number(b) - Number(a)) : y.values;
+  const { hasGaps } = colourScale(chart);
   return {
     data: { values },
     mark: { type: 'rect', tooltip: colours.tooltip },
     encoding: {
-      x: place('x', x),
-      y: { ...place('y', y), ...(isUp && { sort: 'descending' }) },
+      x: place('x', x, hasGaps ? x.values : undefined),
+      y: { ...place('y', y, hasGaps ? rows : undefined), ...(isUp && { sort: 'descending' }) },
       color: colours.channel,
     },
   };
@@ -154,8 +161,10 @@ function seriesView(chart: SeriesChartModel): Specification {
   const { isGrouped, isConnected, mark } = FORMS[kind];
   const isNamed = isGrouped || points.some((point) => typeof point.x === 'string');
   const { channel, fieldsOf, tooltip } = positionEncoding(chart);
-  const along = isNamed ? place('x', x) : channel('x');
-  const up = channel('y');
+  const hasGaps = points.some((point) => isOmitted(point.y, y));
+  const along = isNamed ? place('x', x, hasGaps ? drawnAxes(chart).groups : undefined) : channel('x');
+  // Stacked bars begin at 0, so a logarithmic scale would draw none of them.
+  const up = { ...channel('y'), ...(isGrouped && y.scale === 'log' && { stack: null }) };
   const placedRows = (one: ChartSeries): Specification[] =>
     rowsOf(one).map((row, i) => ({ ...row, ...fieldsOf(one.points[i]) }));
   const color = { field: 'series', type: 'nominal', title: null, sort: series.map(({ name }) => name) };

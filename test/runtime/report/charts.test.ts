@@ -136,10 +136,10 @@ describe('charts of a report', () => {
     );
   });
 
-  it('omit missing values, and values that a logarithmic scale cannot show', () => {
+  it('omit missing values, and keep zeros on a logarithmic scale', () => {
     const holes: OutcomeAt = ({ size, alg }) => (alg === 'a' ? (size === MiB ? null : 'lost') : 0);
     assert.deepEqual(seriesOf({}, holes)[0], ['a', []]);
-    assert.deepEqual(seriesOf({ yScale: 'log' })[1], ['b', []]);
+    assert.deepEqual(seriesOf({ yScale: 'log' })[1], ['b', [1, 2, 4].map((n) => [n * MiB, 0])]);
   });
 
   it('have a separate line for each value of axes that are neither x nor series', () => {
@@ -368,7 +368,7 @@ describe('charts of a report', () => {
       'no run has a value for this chart',
     );
     assert.match(noteOf({ yScale: 'log' }, () => -1) ?? '', /^all values are 0 or negative, so a logarithmic axis/);
-    const bars = noteOf({ yScale: 'log', reference: [figure(literal(1), '1')] }, () => 0, 'bar');
+    const bars = noteOf({ yScale: 'log', reference: [figure(literal(1), '1')] }, () => -1, 'bar');
     assert.match(bars ?? '', /logarithmic/);
   });
 });

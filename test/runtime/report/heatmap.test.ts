@@ -34,7 +34,7 @@ describe('heatmaps of a report', () => {
     });
   });
 
-  it('omit unfinished and failed points, and values that a logarithmic scale cannot show', () => {
+  it('omit unfinished and failed points, and keep zeros on a logarithmic scale', () => {
     const holes: OutcomeAt = ({ size, alg }) => {
       if (alg === 'b') return 0;
       return size === MiB ? undefined : size === 2 * MiB ? 'lost' : null;
@@ -43,7 +43,7 @@ describe('heatmaps of a report', () => {
       [null, null, null],
       [0, 0, 0],
     ]);
-    assert.deepEqual(modelOf(heatmap(name('time'), 'log'), holes).cells[1], [null, null, null]);
+    assert.deepEqual(modelOf(heatmap(name('time'), 'log'), holes).cells[1], [0, 0, 0]);
   });
 
   it('show means over repeats, and functions over repeats', () => {

@@ -87,10 +87,19 @@ describe('scatter charts', () => {
   it('evaluate expressions of coordinates, axes and metrics of the run', () => {
     const y = figure(binary(coordinate(1).expr, '+', binary(name('loss'), '*', name('lr'))), '');
     const { series } = modelOf(subjectOf({ y, yScale: 'log' }));
-    // Seed 0 of the second cloud is run 2. Values without a logarithm are omitted.
+    // Seed 0 of the second cloud is run 2. Values without a logarithm stay in the model.
     assert.deepEqual(
       series.map(({ points }) => points),
-      [[{ x: 0, y: 10 }], [{ x: 1, y: 10.4 }]],
+      [
+        [
+          { x: 0, y: 10 },
+          { x: 0, y: -1 },
+        ],
+        [
+          { x: 1, y: 10.4 },
+          { x: 1, y: -0.6 },
+        ],
+      ],
     );
   });
 

@@ -4,6 +4,8 @@ import { METRIC_GROUPS } from '../../../language/semantics/operations/metric-gro
 import { displayByName } from '../../../runtime/api/display.ts';
 import type { ExperimentReport } from '../../../runtime/api/report.ts';
 import type { MetricInfo } from '../../../runtime/api/run.ts';
+import { commonUnit, formatQuantity } from '../../../runtime/base/units/format.ts';
+import { cellText, withUnitSystems } from '../../../runtime/charts/tables/seed-means.ts';
 import { isSummary, summaryTable } from '../../../runtime/charts/tables/summary-table.ts';
 import { runsOfReport } from '../../../runtime/host/records/bare-experiment.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
@@ -131,5 +133,20 @@ describe('the display of a metric', () => {
     const metrics = Object.values(METRIC_GROUPS).flatMap(({ metrics }): readonly MetricInfo[] => metrics);
     for (const { name, unit, display = 'number' } of metrics)
       if (unit === '') assert.equal(display, displayByName(name), name);
+  });
+});
+
+describe('a column of sizes or bandwidths', () => {
+  it('has one system of units', () => {
+    const textsOf = (...rows: readonly Record<string, number>[]): string[] =>
+      rows.map((row) => cellText(row, withUnitSystems([{ name: 'sent', unit: 'B' }], rows)[0]));
+    assert.deepEqual(textsOf({ sent: 18.9e9 }, { sent: 7.28e9, '±sent': 1e8 }), ['18.9 GB', '7.28 ± 0.1 GB']);
+    assert.deepEqual(textsOf({ sent: 2 ** 20 }, { sent: 2 ** 30 }, { sent: 1e9 }), ['1 MiB', '1 GiB', '953.7 MiB']);
+    const rates = [5, 1e9, 2e12, 2 ** 30];
+    const unit = commonUnit({ unit: 'B/s' }, rates);
+    assert.deepEqual(
+      rates.map((rate) => formatQuantity(rate, unit)),
+      ['5 B/s', '1 GB/s', '2 TB/s', '1.074 GB/s'],
+    );
   });
 });

@@ -170,8 +170,9 @@ describe('charts over the steps of a run', () => {
     ]);
   });
 
-  it('omit values that a logarithmic scale cannot show', () => {
+  it('keep step 0 on a logarithmic scale', () => {
     assert.deepEqual(linesOf(subjectOf(overSteps(name('loss'), { xScale: 'log' })), WHOLE)[1][1], [
+      [0, 1],
       [5, 1],
       [10, 1],
     ]);
