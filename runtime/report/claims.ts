@@ -102,7 +102,7 @@ const failsAsEqual = ({ holds, measured, limit = Number.NaN }: Known): boolean =
 
 function resolvedClaim(claim: Claim, { quantities }: Results): Claim {
   const { resolve, runsRead, withRawCosts } = quantities;
-  const condition = withTolerance(resolve(claim.condition));
+  const condition = withExactDeviation(withTolerance(resolve(claim.condition)));
   const equation = claim.equation && resolve(claim.equation);
   const where = claim.where && resolve(claim.where);
   return {
@@ -111,6 +111,15 @@ function resolvedClaim(claim: Claim, { quantities }: Results): Claim {
     where,
     equation,
   };
+}
+
+/** `a == b within 1%` limits a deviation in per cent, which is 0 if `a == b`. That tolerance may be the stricter one. */
+function withExactDeviation(condition: Expr): Expr {
+  if (condition.op !== 'binary' || condition.unit !== '%') return condition;
+  const { left: deviation } = condition;
+  if (deviation.op !== 'if' || deviation.condition.op !== 'binary') return condition;
+  const { isTolerant: _, ...equation } = deviation.condition;
+  return { ...condition, left: { ...deviation, condition: equation } };
 }
 
 /** `steps < 50 where diverged > 0` says when a run diverged, so it reads the recorded steps. */

@@ -1,5 +1,6 @@
 /** Ranks the points that a sentence compares. Points are tied if their bands overlap, or without bands, within 1 %. */
 import type { ChartModelAxis, ChartPoint } from '../../api/report.ts';
+import { equalWithinRounding } from '../../base/numbers/rounding.ts';
 import type { Goal } from '../drawing/metric-goal.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
 
@@ -13,7 +14,7 @@ const EQUAL = 0.01;
 export const areEqual = (a: number, b: number): boolean =>
   Number.isFinite(a - b) && Math.abs(a - b) <= EQUAL * Math.max(Math.abs(a), Math.abs(b));
 
-const hasBand = ({ low, high }: ChartPoint): boolean => low !== high;
+const hasBand = ({ y, low = y, high = y }: ChartPoint): boolean => !equalWithinRounding(low, high);
 
 /** Overlap does not depend on a constant in the metric, such as the minimum of a loss. */
 export const areTied = (a: ChartPoint, b: ChartPoint): boolean =>
@@ -23,7 +24,11 @@ export const areTied = (a: ChartPoint, b: ChartPoint): boolean =>
 
 /** For two points that are tied. */
 export const tieWords = (a: ChartPoint, b: ChartPoint): string =>
-  hasBand(a) || hasBand(b) ? 'do not differ clearly' : a.y === b.y ? 'are equal' : 'differ by at most 1 %';
+  hasBand(a) || hasBand(b)
+    ? 'do not differ clearly'
+    : equalWithinRounding(a.y, b.y)
+      ? 'are equal'
+      : 'differ by at most 1 %';
 
 /** Best first. */
 export const ranked = (all: readonly Named[], goal: Goal): readonly Named[] =>

@@ -8,6 +8,7 @@ import {
   type ReportColumn,
 } from '../../api/report.ts';
 import { spreadOf } from '../../base/expr/intervals.ts';
+import { equalWithinRounding } from '../../base/numbers/rounding.ts';
 import {
   bestUnit,
   commonSystem,
@@ -75,7 +76,7 @@ export function seedMeans(report: ExperimentReport): ExperimentReport {
       const found = statisticsOf(name);
       const isSameText = typeof row[name] !== 'number' && runs.every((run) => run[name] === row[name]);
       row[name] = found?.mean ?? (isSameText ? row[name] : null);
-      if (found?.ci95) row[intervalKey(name)] = found.ci95;
+      if (found?.ci95 && !equalWithinRounding(found.mean, found.mean + found.ci95)) row[intervalKey(name)] = found.ci95;
     }
     if (outcome && typeof runs[0][OUTCOME] === 'string') row[OUTCOME] = outcome;
     return row;

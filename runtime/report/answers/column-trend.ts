@@ -4,6 +4,7 @@ import type { Note } from '../../api/note.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { ChartModel, ChartPoint } from '../../api/report.ts';
 import { answerNote } from '../../base/notes/note.ts';
+import { compareWithinRounding, equalWithinRounding } from '../../base/numbers/rounding.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { groupLabel } from '../../charts/drawing/drawn-axes.ts';
 import { areTied } from '../../charts/sentences/ranking.ts';
@@ -20,11 +21,14 @@ export function columnTrend(chart: ChartModel | undefined, { axes, columns }: Ex
   if (points.length < 2 || points.some((point) => typeof point.x !== 'number')) return undefined;
   const [first, last] = [points[0], points[points.length - 1]];
   const sign = Math.sign(last.y - first.y);
-  if (areTied(first, last) || points.some((point, i) => i > 0 && sign * (point.y - points[i - 1].y) < 0))
+  if (
+    areTied(first, last) ||
+    points.some((point, i) => i > 0 && sign * compareWithinRounding(point.y, points[i - 1].y) < 0)
+  )
     return undefined;
   const text = (point: ChartPoint): string =>
     `${rounded(point.y, shownUnit(y))} at ${x.label} = ${groupLabel(point.x, shownUnit(x))}`;
-  const end = points.find((point) => point.y === last.y) ?? last;
+  const end = points.find((point) => equalWithinRounding(point.y, last.y)) ?? last;
   return answerNote(
     'chart/trend',
     `The ${y.label} ${sign > 0 ? 'rises' : 'falls'} from ${text(first)} to ${text(end)}${end === last ? '' : ' and above'}.`,

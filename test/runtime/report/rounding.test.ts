@@ -25,8 +25,8 @@ const VERDICTS: Readonly<Record<string, boolean>> = {
   'efficiency <= 1 - 1e-11': false,
   'efficiency - 1 > 0': true,
   'efficiency == 1 within 0%': false,
-  'max(efficiency) <= 1': true,
-  'min(if efficiency <= 1 then 1 else 0) == 1': true,
+  'median(efficiency) <= 1': true,
+  'mean(if efficiency <= 1 then 1 else 0) == 1': true,
   'atMost(efficiency, 1)': true,
   'nAbove(efficiency) == 0': true,
   'length([i for i in 1 .. 500 if efficiency > i]) == 0': true,
@@ -49,6 +49,16 @@ describe('rounding errors', () => {
     assert.ok(Number(rows[0].efficiency) > 1);
     assert.equal(rows[0].isPossible, true);
     assert.deepEqual(Object.fromEntries(expectations.map(({ passed }, i) => [claims[i], passed])), VERDICTS);
+  });
+
+  it('name no best cell of a heatmap', async () => {
+    const { answer } = await reportOf(
+      'allreduce size on ring(n, bandwidth: 1 GB/s) using ring',
+      'vary n = 3 .. 5',
+      'vary size = [1 MB, 3 MB]',
+      'chart heatmap(x: n, y: size, value: busBandwidth)',
+    );
+    assert.equal(answer?.text, 'The busBandwidth is 1 GB/s in all 6 cells.');
   });
 
   it('still decide the comparisons of a simulation', async () => {
