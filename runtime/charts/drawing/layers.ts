@@ -8,6 +8,7 @@ import { drawnAxes } from './drawn-axes.ts';
 import { isolatedHeights } from './isolated-heights.ts';
 import { levelLabels } from './legend.ts';
 import { isDrawn, isOmitted, segmentsOf } from './log-scale.ts';
+import { barsBeside } from './marks.ts';
 import type { Plot } from './plot.ts';
 import type { Label, Lines, Point, Shape } from './shape.ts';
 
@@ -153,13 +154,15 @@ function missing(model: SeriesChartModel, { area, measure }: Plot): readonly Lab
 /** Tells the value 0 from a negative value on a logarithmic axis, where neither has a bar. */
 function barsWithoutHeight(model: SeriesChartModel, plot: Plot): readonly Label[] {
   if (model.y.scale !== 'log') return [];
+  const { width } = barsBeside(model, plot.area.width / (drawnAxes(model).groups?.length ?? 1));
+  const negative = plot.measure('< 0') < width ? '< 0' : '\u2013';
   const foot = plot.area.y + plot.area.height - 4;
   return model.series.flatMap((series, index) =>
     series.points.flatMap(({ x, y }): Label[] => {
       if (series.role || y > 0) return [];
       const { ink } = styleOf(model, series, index);
       return [
-        { text: y === 0 ? '0' : '< 0', at: [plot.middle(index, x), foot], ink, align: 'middle', baseline: 'bottom' },
+        { text: y === 0 ? '0' : negative, at: [plot.middle(index, x), foot], ink, align: 'middle', baseline: 'bottom' },
       ];
     }),
   );
