@@ -36,6 +36,8 @@ export type Task =
   | { readonly task: 'redraw' }
   /** Describes stored runs: their records in, `StoredDescription` out. */
   | { readonly task: 'describe' }
+  /** Reads the metrics of stored runs: their records in, `RunPoints` out. */
+  | { readonly task: 'storedPoints' }
   /** Answers once with `PointAnswer`. */
   | { readonly task: 'point'; readonly experiment: Experiment; readonly question: PointQuestion };
 

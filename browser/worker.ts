@@ -3,7 +3,7 @@ import type { Task } from './tasks.ts';
 import { serveInWorker } from './workers/language.ts';
 import { answerPoint } from './workers/point.ts';
 import { runPoints } from './workers/points.ts';
-import { answerStored, describe, readRun, redraw } from './workers/report.ts';
+import { answerStored, describe, readRun, readStoredPoints, redraw } from './workers/report.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
 
@@ -16,6 +16,7 @@ self.addEventListener(
     else if (data.task === 'stored') answerStored(self, data.text, data.name, data.judging);
     else if (data.task === 'redraw') redraw(self);
     else if (data.task === 'describe') describe(self);
+    else if (data.task === 'storedPoints') readStoredPoints(self);
     else answerPoint(self, data.experiment, data.question);
   },
   { once: true },

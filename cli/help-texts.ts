@@ -52,7 +52,7 @@ Numbers in json, jsonl and csv are in base units: s, B, B/s.
 ${SWEEP}
 
 Exits with 1 if a point failed. Failed claims are reported, but only \`syncline test\` exits with 1 for them.
-Ctrl-C stops the execution, prints the finished points and exits with 130.
+Ctrl-C stops the experiment, prints the finished points and exits with 130.
 
 Examples:
   $ syncline run examples/multitree.syncline
@@ -67,7 +67,7 @@ Examples:
   $ generate-experiment | syncline run - --format csv`;
 
 const MERGE = `
-Writes the same output as one execution of all points, prints the results and checks the claims. Reports missing shards, shards
+Writes the same output as one run of all points, prints the results and checks the claims. Reports missing shards, shards
 with contradictory results, and shards from a different file content, version or seed.
 
 Exits with 1 if a claim or a point failed, with 75 if a shard is missing.
@@ -270,16 +270,20 @@ Examples:
   $ syncline export mine.syncline sites --set period=50 --write method.py --script train.py`;
 
 const RUNS = `
-The editor records executions in the folder .syncline-runs of the project. \`run\` does so too if that folder exists.
+The editor keeps stored runs in the folder .syncline-runs of the project. \`run\` does so too if that folder exists.
 \`repeat\` runs the stored texts again, and exits with 1 if the numbers differ. \`continue\` reuses the finished points.
-An execution with a name, a note or a pin is never removed to make room.
+A stored run with a name, a note or a pin is never removed to make room.
+A filter with a metric matches if one point meets all conditions, averaged over its seeds; the row shows that point.
+A name that is a setting means that setting; write \`metrics.steps\` for the metric.
 
 Examples:
   $ syncline runs init
-  $ syncline runs --sort best`;
+  $ syncline runs --sort best
+  $ syncline runs --filter "loss<0.6" --sort testAccuracy
+  $ syncline runs --filter "time<2ms" --metrics busBandwidth,efficiency`;
 
 const CACHE = `
-\`run\`, \`test\` and the editor store the result of each finished point and reuse it: an interrupted execution resumes where it
+\`run\`, \`test\` and the editor store the result of each finished point and reuse it: an interrupted run resumes where it
 stopped, and adding a value to an axis runs only the new points. \`--fresh\` runs all points.
 SYNCLINE_CACHE sets the folder, or \`off\`; SYNCLINE_CACHE_LIMIT sets the size limit, such as \`5 GB\`.
 

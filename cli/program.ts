@@ -12,7 +12,7 @@ import { COLLECTIVE_NAMES, type Collective, collectiveSpelled, infoOf } from '..
 import { CONFIG_NAME } from '../runtime/api/plugin.ts';
 import { POINT_FILE_FORMATS } from '../runtime/api/point-details.ts';
 import { PLUGIN_TEMPLATES } from '../runtime/host/plugins/starting-point.ts';
-import { ORDERS } from '../runtime/host/runs/select-rows.ts';
+import { ORDERS } from '../runtime/host/runs/selection/orders.ts';
 import { PROGRAMS_WITH_FLAGS } from '../runtime/plugins/usual-kinds.ts';
 import { cache } from './commands/cache.ts';
 import { check } from './commands/check.ts';
@@ -171,13 +171,22 @@ function addRunCommands(program: Command, host: CommandHost): void {
 
   program
     .command('runs')
-    .description('list, show, label, stop, repeat or continue the recorded executions of a project')
+    .description('list, show, label, stop, repeat or continue the stored runs of a project')
     .addArgument(new Argument('[ACTION]', 'what to do').choices(RUNS_ACTIONS).default('list'))
-    .argument('[RUN]', 'the name of an execution or the start of its id; by default the latest')
+    .argument('[RUN]', 'the name of a stored run or the start of its id; by default the latest')
     .argument('[TEXT]', 'the name or the note, for `name` and `annotate`; an empty one removes it')
     .addOption(formatOption(formatNames(host.environment.catalog).filter((name) => name !== 'jsonl')))
-    .option('--sort <COLUMN>', `order of the list: a setting, or ${Object.keys(ORDERS).join(', ')}`, 'started')
-    .option('--filter <WORDS>', 'list only the executions that match all of these words, such as `adam lr=0.1`')
+    .option(
+      '--sort <COLUMN>',
+      `order of the list: a setting, a metric, or ${Object.keys(ORDERS).join(', ')}`,
+      'started',
+    )
+    .option(
+      '--filter <WORDS>',
+      'list only the stored runs that match all of these words, such as `adam lr=0.1 loss<0.6`',
+    )
+    .option('--metrics <NAMES>', 'metrics to list as columns, with commas between them')
+    .option('--reverse', 'reverse the order of the list')
     .addOption(allOption())
     .addOption(applyOption())
     .addHelpText('after', HELP.runs)

@@ -31,6 +31,8 @@ export interface ResultsView {
   readonly run?: string;
   /** The origin of opened results, such as a file name. */
   readonly from?: string;
+  /** Whether it joins several stored runs, which no file can run again. */
+  readonly isComparison?: boolean;
   /** Remaining time of a running experiment: `about 40 s left`. */
   readonly left?: string;
   /** What a quick run left out, and the measured time of PyTorch's gradients. */

@@ -23,7 +23,13 @@ import { askPointProcess } from './panel/point-process.ts';
 import type { PlannedRun, Platform, Recording } from './platform.ts';
 import { newPlugin } from './plugins/new-plugin.ts';
 import { createPythonSelection, hostOfRun } from './python.ts';
-import { createReportReader, readStored, startDescribing, startRedrawing } from './runs/report-reader.ts';
+import {
+  createReportReader,
+  readStored,
+  startDescribing,
+  startReadingPoints,
+  startRedrawing,
+} from './runs/report-reader.ts';
 
 /** Number of workers for runs; one core is left for the editor. */
 const JOBS = Math.max(1, availableParallelism() - 1);
@@ -115,6 +121,7 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
       createReportReader(bundle('report-thread'), { ...options, ...(address && { store: fileURLToPath(address) }) }),
     readStored: (...asked) => readStored(bundle('report-thread'), ...asked),
     startRedrawing: () => startRedrawing(bundle('report-thread')),
+    startReadingPoints: () => startReadingPoints(bundle('report-thread')),
     startDescribing: () => startDescribing(bundle('report-thread')),
     askOfPoint: (planned, question, token) =>
       withPython({ ...planned, isStored: true }, (request) =>

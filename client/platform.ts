@@ -19,6 +19,7 @@ import type { RunReaderOptions } from '../runtime/host/records/run-reader.ts';
 import type { StoredDescription } from '../runtime/host/runs/describe-stored.ts';
 import type { PastRun } from '../runtime/host/runs/past-run.ts';
 import type { DetachedTask, RunListeners } from '../runtime/host/runs/run-task.ts';
+import type { RunPoints } from '../runtime/host/runs/selection/run-points.ts';
 import type { RunStore } from './history/run-store.ts';
 import type { TextReader } from './runs/run-session.ts';
 import type { ReferencePage } from './start/open-reference.ts';
@@ -54,6 +55,8 @@ export interface Platform {
   startRedrawing(): Asked<Redraw, ChartModel>;
   /** Starts a thread that finds the settings and outcomes in the records of runs. */
   startDescribing(): Asked<string, StoredDescription>;
+  /** Starts a thread that finds the points and their metrics in the records of runs. */
+  startReadingPoints(): Asked<string, RunPoints>;
   askOfPoint(request: PlannedRun, question: PointQuestion, token?: vscode.CancellationToken): Promise<PointAnswer>;
   /** The process of the debugger. Absent in browsers. */
   readonly debugAdapter?: () => vscode.DebugAdapterExecutable;

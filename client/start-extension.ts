@@ -19,6 +19,7 @@ import { registerHistoryCommands } from './history/history-commands.ts';
 import { createHistoryView, type HistoryView } from './history/history-view.ts';
 import { registerRunManagement } from './history/manage-runs.ts';
 import { registerRunsTable } from './history/runs-table.ts';
+import { createStoredPoints } from './history/stored-points.ts';
 import { createStoredRows } from './history/stored-rows.ts';
 import { registerImportTraining } from './import-training.ts';
 import { DEBUG_COMMAND, type SynclineLanguage, startLanguage } from './language-client.ts';
@@ -108,7 +109,7 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
   context.subscriptions.push(
     registerCommands(),
     registerRunManagement(runs, context.extension.packageJSON.version),
-    registerRunsTable(context.extensionUri, runs, storedRows),
+    registerRunsTable(context.extensionUri, runs, storedRows, createStoredPoints(runs.history, platform)),
     vscode.commands.registerCommand('syncline.newPlugin', () =>
       platform.newPlugin
         ? platform.newPlugin(pagesOf(undefined))

@@ -7,6 +7,7 @@ import { orProblem, type ReadText, type StoredAnswer } from '../../runtime/host/
 import type { RunSink } from '../../runtime/host/records/run-log.ts';
 import { createRunReader, type RunReaderOptions } from '../../runtime/host/records/run-reader.ts';
 import { describeStored } from '../../runtime/host/runs/describe-stored.ts';
+import { readPoints } from '../../runtime/host/runs/selection/read-points.ts';
 import type { KeptAnswer, TaskPort } from '../tasks.ts';
 
 /** Records are only sent back if `options` name a store. */
@@ -45,5 +46,12 @@ export function redraw(port: TaskPort): void {
 export function describe(port: TaskPort): void {
   port.addEventListener('message', ({ data }: MessageEvent<string>) =>
     port.postMessage(orProblem(() => describeStored(data))),
+  );
+}
+
+/** Reads the metrics for the table of runs. */
+export function readStoredPoints(port: TaskPort): void {
+  port.addEventListener('message', ({ data }: MessageEvent<string>) =>
+    port.postMessage(orProblem(() => readPoints(data))),
   );
 }

@@ -41,6 +41,7 @@ export function createBrowserPlatform(startWorker: () => Worker): Platform {
     keepsPoints: () => false,
     readStored: (...asked) => readStoredInWorker(startWorker, ...asked),
     startRedrawing: () => askWorker(startWorker, { task: 'redraw' }),
+    startReadingPoints: () => askWorker(startWorker, { task: 'storedPoints' }),
     startDescribing: () => askWorker(startWorker, { task: 'describe' }),
     async askOfPoint(request, question, token) {
       const abort = new AbortController();

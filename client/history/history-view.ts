@@ -1,22 +1,34 @@
 /**
- * The view of runs: current ones with their progress, then pinned ones, then the others. Selecting one opens its
- * results.
+ * The view of runs: current ones with their progress, then the stored ones by experiment, pinned ones first. Selecting one
+ * opens its results.
  */
 
 import * as vscode from 'vscode';
+import { groupBy } from '../../runtime/base/group-by.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
-import { type RunRow, runRows, type Verdict } from '../../runtime/host/runs/run-rows.ts';
+import { groupOf, metricText, type RunRow, runRows, type Verdict } from '../../runtime/host/runs/run-rows.ts';
+import { groupTitle } from '../../runtime/host/runs/selection/run-groups.ts';
 import type { Results } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import { outcomeOf as outcomeOfView } from '../runs/status-text.ts';
 import { throttle } from '../throttle.ts';
-import { runDescription, runTitle, settingsLabels } from './run-label.ts';
+import { countRuns, runDescription, runTitle, settingsLabels, startOf } from './run-label.ts';
 import type { StoredRows } from './stored-rows.ts';
 
 export type HistoryItem = { readonly running: Results } | { readonly past: PastRun };
 
+interface ExperimentNode {
+  readonly group: string;
+  readonly latest: RunRow;
+  readonly children: HistoryItem[];
+  /** Whether it is the experiment that was run last. */
+  readonly isFirst: boolean;
+}
+
+type TreeNode = HistoryItem | ExperimentNode;
+
 export interface HistoryView extends vscode.Disposable {
-  /** In the order of the view. */
+  /** The runs of all experiments: current ones, pinned ones, and the others. */
   items(): Promise<readonly HistoryItem[]>;
   /** The file with the records of a run. */
   recordsOf(run: PastRun): vscode.Uri;
@@ -42,13 +54,31 @@ export function createHistoryView(runs: RunController, storedRows: StoredRows): 
       ...[true, false].flatMap((pinned) => past.filter((run) => run.pinned === pinned).map((run) => ({ past: run }))),
     ];
   };
-  const view = vscode.window.createTreeView<HistoryItem>('syncline.history', {
+
+  async function topItems(): Promise<TreeNode[]> {
+    const all = await items();
+    const past = groupBy(
+      all.filter((item) => 'past' in item),
+      (item) => groupOf(item.past),
+    );
+    const groups = [...groupBy(rows.values(), ({ group }) => group)]
+      .filter(([group]) => past.has(group))
+      .map(([group, [latest]], i) => ({ group, latest, children: past.get(group) ?? [], isFirst: i === 0 }));
+    return [...all.filter((item) => 'running' in item), ...groups];
+  }
+
+  const view = vscode.window.createTreeView<TreeNode>('syncline.history', {
     canSelectMany: true,
     treeDataProvider: {
       onDidChangeTreeData: changed.event,
-      getChildren: (item) => (item ? [] : items()) as vscode.ProviderResult<HistoryItem[]>,
-      getTreeItem: (item) =>
-        'running' in item ? runningItem(item.running) : pastItem(item.past, labels, rows.get(item.past.id)),
+      getChildren(item) {
+        if (!item) return topItems();
+        return 'group' in item ? item.children : [];
+      },
+      getTreeItem(item) {
+        if ('group' in item) return experimentItem(item);
+        return 'running' in item ? runningItem(item.running) : pastItem(item.past, labels, rows.get(item.past.id));
+      },
     },
   });
   const listeners = vscode.Disposable.from(changed, view, runs.onDidChange(refresh));
@@ -60,6 +90,17 @@ export function createHistoryView(runs: RunController, storedRows: StoredRows): 
       listeners.dispose();
     },
   };
+}
+
+function experimentItem({ group, latest, children, isFirst }: ExperimentNode): vscode.TreeItem {
+  const { Expanded, Collapsed } = vscode.TreeItemCollapsibleState;
+  const item = new vscode.TreeItem(latest.experiment || groupTitle(latest), isFirst ? Expanded : Collapsed);
+  // VS Code remembers by the id what is expanded, and each experiment was once the first.
+  item.id = `${isFirst} ${group}`;
+  item.description = [countRuns(children), latest.fileLabel].filter(Boolean).join(', ');
+  item.tooltip = groupTitle(latest);
+  item.contextValue = 'experiment';
+  return item;
 }
 
 function runningItem({ uri, experiment, view }: Results): vscode.TreeItem {
@@ -84,15 +125,15 @@ const VERDICT_ICONS: Readonly<Record<Verdict, readonly [icon: string, color: str
 };
 
 function pastItem(run: PastRun, labels: ReadonlyMap<string, string>, row = runRows([run])[0]): vscode.TreeItem {
-  const title = runTitle(row, labels);
-  const item = new vscode.TreeItem(title);
+  const now = new Date();
+  const item = new vscode.TreeItem(row.name || labels.get(row.id) || startOf(row, now));
   item.id = run.id;
-  item.description = runDescription(row, new Date());
+  item.description = (row.state === 'done' && metricText(row)) || row.outcome;
   const ofState = STATE_ICONS[run.state];
   const [icon, color] = VERDICT_ICONS[row.verdict];
   item.iconPath = ofState ? new vscode.ThemeIcon(ofState) : new vscode.ThemeIcon(icon, new vscode.ThemeColor(color));
   item.contextValue = run.pinned ? 'pinned' : 'past';
-  item.tooltip = [title, item.description, run.problem, run.comment].filter(Boolean).join('\n');
+  item.tooltip = [runTitle(row, labels), runDescription(row, now), run.problem, run.comment].filter(Boolean).join('\n');
   item.command = { command: 'syncline.openRun', title: 'Open', arguments: [{ past: run }] };
   return item;
 }

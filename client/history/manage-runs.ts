@@ -1,10 +1,12 @@
 /** Commands that label, delete, restore, repeat and continue stored runs. */
+
 import * as vscode from 'vscode';
 import { isKept, type PastRun, type RerunMode, type RunLabels, rerunOf } from '../../runtime/host/runs/past-run.ts';
 import { otherVersionNotice, restartNotice } from '../../runtime/host/runs/restart-notice.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import { pastIn, pickRun, selectedIn } from './pick-run.ts';
 import { restoreRun } from './restore-run.ts';
+import { countRuns } from './run-label.ts';
 
 /** `version` is the version of the extension. */
 export function registerRunManagement(runs: RunController, version: string): vscode.Disposable {
@@ -103,8 +105,6 @@ export function registerRunManagement(runs: RunController, version: string): vsc
     register('syncline.continueRun', withRun('continue', rerun('continue'))),
   );
 }
-
-const countRuns = ({ length }: readonly PastRun[]): string => `${length} ${length === 1 ? 'run' : 'runs'}`;
 
 /** A selection can include a kept run by mistake. */
 async function confirmKept(chosen: readonly PastRun[]): Promise<boolean> {

@@ -1,12 +1,14 @@
 /** Describes a run in lists: `loss 0.2, 5/5 claims hold, 14:05:40, 12 s, study.syncline`. */
+
 import { formatDuration } from '../../runtime/base/units/time-left.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { metricText, type RunRow } from '../../runtime/host/runs/run-rows.ts';
-import { settingColumns, settingsLabel } from '../../runtime/host/runs/settings/setting-columns.ts';
+import { groupRuns } from '../../runtime/host/runs/selection/run-groups.ts';
+import { settingsLabel } from '../../runtime/host/runs/settings/setting-columns.ts';
 
 /** The text after the name of the run. Begins with its results, because a narrow view cuts the end. */
 export function runDescription(row: RunRow, now: Date): string {
-  return [metricText(row), row.outcome, startOf(row, now), formatDuration(row.seconds * 1000), row.file]
+  return [metricText(row), row.outcome, startOf(row, now), formatDuration(row.seconds * 1000), row.fileLabel]
     .filter(Boolean)
     .join(', ');
 }
@@ -19,18 +21,14 @@ export function startOf(run: Pick<PastRun, 'started'>, now: Date): string {
 
 /** By id, the settings in which each run differs from the others of its experiment: `adam, lr 0.1`. */
 export function settingsLabels(rows: readonly RunRow[]): ReadonlyMap<string, string> {
-  const groups = new Map<string, RunRow[]>();
-  for (const row of rows) {
-    const key = `${row.experiment} ${row.file}`;
-    if (!groups.get(key)?.push(row)) groups.set(key, [row]);
-  }
   return new Map(
-    [...groups.values()].flatMap((group) => {
-      const columns = settingColumns(group);
-      return group.map(({ id, settings }) => [id, settingsLabel(settings, columns)] as const);
-    }),
+    groupRuns(rows).flatMap((group) =>
+      group.rows.map(({ id, settings }) => [id, settingsLabel(settings, group.columns)]),
+    ),
   );
 }
+
+export const countRuns = ({ length }: readonly unknown[]): string => `${length} ${length === 1 ? 'run' : 'runs'}`;
 
 /** `tune: adam, lr 0.1` */
 export const runTitle = ({ id, name, experiment }: RunRow, labels: ReadonlyMap<string, string>): string =>

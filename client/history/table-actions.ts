@@ -1,14 +1,22 @@
 /** What the table of runs and its page say to each other. The page can call these commands and no others. */
-import type { RunRow } from '../../runtime/host/runs/run-rows.ts';
 
-/** The ids of all runs, latest first, and the rows that the page does not have yet. */
-export interface RowsMessage {
-  readonly ids: readonly string[];
-  readonly changed: readonly RunRow[];
-}
+import type { RunRow } from '../../runtime/host/runs/run-rows.ts';
+import type { RunPoints } from '../../runtime/host/runs/selection/run-points.ts';
+
+export type TableMessage =
+  /** The ids of all runs, latest first, and the rows that the page does not have yet. */
+  | { readonly type: 'rows'; readonly ids: readonly string[]; readonly changed: readonly RunRow[] }
+  | { readonly type: 'points'; readonly changed: readonly (readonly [id: string, points: RunPoints])[] }
+  /** The current experiment. `isRequested`: a command has asked to show it. */
+  | { readonly type: 'experiment'; readonly group: string; readonly isRequested: boolean }
+  | { readonly type: 'metrics'; readonly chosen: readonly string[] };
 
 export type TableRequest =
   | { readonly type: 'ready' }
+  /** The runs whose points the page needs from now on. */
+  | { readonly type: 'points'; readonly ids: readonly string[] }
+  /** Lets the user choose among the metrics of these runs. */
+  | { readonly type: 'metrics'; readonly ids: readonly string[]; readonly chosen: readonly string[] }
   | { readonly type: 'command'; readonly command: string; readonly ids: readonly string[] }
   /** Opens the difference between the versions of a body or file that two runs have. */
   | { readonly type: 'versions'; readonly name: string; readonly ids: readonly string[] };

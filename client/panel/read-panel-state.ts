@@ -16,6 +16,7 @@ const view = v.object({
   earlier: v.boolean(),
   run: v.optional(v.string()),
   from: v.optional(v.string()),
+  isComparison: v.optional(v.boolean()),
   note: v.optional(v.string()),
   isQuick: v.optional(v.boolean()),
 }) satisfies v.GenericSchema<unknown, ResultsView>;

@@ -57,6 +57,7 @@ export interface ResultsPanel {
   /** Brings the panel to the front without moving the focus. */
   reveal(): void;
   dispose(): void;
+  column(): vscode.ViewColumn | undefined;
   isActive(): boolean;
   isVisible(): boolean;
   /** Whether its switch *Live* is on. */
@@ -175,6 +176,7 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
     },
     reveal: () => panel.reveal(undefined, true),
     dispose: () => panel.dispose(),
+    column: () => panel.viewColumn,
     isActive: () => panel.active,
     isVisible: () => panel.visible,
     isLive: () => isLive,

@@ -25,6 +25,8 @@ export interface ResultsPanels extends vscode.Disposable {
   of(results: Pick<Results, 'uri' | 'experiment'>): ResultsPanel | undefined;
   /** Opens the panel, or brings it to the front. */
   show(entry: Entry): void;
+  /** Shows other results in the tab of a panel. The page is new, because zooms and hidden series belong to the old charts. */
+  replace(before: Entry, entry: Entry): void;
   /** Draws the current view if the panel is open. */
   update(entry: Entry): void;
   /** Lets the panel of results follow their renamed file. */
@@ -128,6 +130,14 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
       const open = panels.get(keyOf(entry));
       if (open) open.reveal();
       else panels.set(keyOf(entry), openResultsPanel(panelOptions(entry), panelColumn()));
+      update(entry);
+    },
+    replace(before, entry) {
+      const old = panels.get(keyOf(before));
+      // A new tab opens next to the front one.
+      old?.reveal();
+      panels.set(keyOf(entry), openResultsPanel(panelOptions(entry), old?.column() ?? panelColumn()));
+      old?.dispose();
       update(entry);
     },
     move(before, entry) {

@@ -1,13 +1,15 @@
 /** Communicates with the thread that parses the output of a run. */
+
 import { Worker } from 'node:worker_threads';
 import type { ChartModel } from '../../runtime/api/report.ts';
 import type { Judging } from '../../runtime/host/records/judge.ts';
 import type { StoredResult } from '../../runtime/host/records/read-results.ts';
 import type { Redraw } from '../../runtime/host/records/redraw.ts';
 import { type Asked, askThread, type ReadText, type StoredAnswer } from '../../runtime/host/records/report-answer.ts';
-import type { Describing, Redrawing, StoredText } from '../../runtime/host/records/report-thread.ts';
+import type { Describing, ReadingPoints, Redrawing, StoredText } from '../../runtime/host/records/report-thread.ts';
 import type { RunNews, RunReaderOptions } from '../../runtime/host/records/run-reader.ts';
 import type { StoredDescription } from '../../runtime/host/runs/describe-stored.ts';
+import type { RunPoints } from '../../runtime/host/runs/selection/run-points.ts';
 import type { TextReader } from './run-session.ts';
 
 /** `threadPath` is the bundle of `report-thread.ts`. */
@@ -23,6 +25,10 @@ export const startRedrawing = (threadPath: string): Asked<Redraw, ChartModel> =>
 /** A thread that finds the settings and outcomes in the records of runs. */
 export const startDescribing = (threadPath: string): Asked<string, StoredDescription> =>
   startThread(threadPath, { describes: true } satisfies Describing);
+
+/** A thread that finds the points and their metrics in the records of runs. */
+export const startReadingPoints = (threadPath: string): Asked<string, RunPoints> =>
+  startThread(threadPath, { readsPoints: true } satisfies ReadingPoints);
 
 function startThread<Question, Answer>(path: string, workerData: unknown): Asked<Question, Answer> {
   // Without the options of this process, because a debugger port can only be used once.

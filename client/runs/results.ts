@@ -75,7 +75,8 @@ export interface Entry extends Results {
 
 export const keyOf = ({ uri, experiment }: Pick<Results, 'uri' | 'experiment'>): string => `${experiment} ${uri}`;
 
-export function storedEntry({ uri, view, source, compared }: StoredResults, texts: RunTexts): Entry {
+export function storedEntry({ uri, view: stored, source, compared }: StoredResults, texts: RunTexts): Entry {
+  const view = compared ? { ...stored, isComparison: true } : stored;
   const { run } = view;
   const entry: Entry = {
     uri,

@@ -296,13 +296,25 @@ function open(state: State, stored: StoredResults): void {
   const entry = storedEntry(stored, state.texts);
   state.entries.set(keyOf(entry), entry);
   void rememberAll(state, entry);
-  state.panels.show(entry);
+  const replaced = otherComparison(state, entry);
+  if (replaced) {
+    state.panels.replace(replaced, entry);
+    state.entries.delete(keyOf(replaced));
+  } else state.panels.show(entry);
   updateContext(state);
+}
+
+/** The comparisons of an experiment share one tab. */
+function otherComparison({ entries, panels }: State, entry: Entry): Entry | undefined {
+  if (!entry.compared || panels.of(entry)) return undefined;
+  return [...entries.values()].find(
+    (other) => other.compared && other.experiment === entry.experiment && panels.of(other),
+  );
 }
 
 function restore(state: State, panel: vscode.WebviewPanel, stored: StoredResults): void {
   const restored = storedEntry(stored, state.texts);
-  const newer = state.panels.of(restored);
+  const newer = state.panels.of(otherComparison(state, restored) ?? restored);
   if (newer) {
     // The experiment was run again in a new panel before the restored tab was shown.
     panel.dispose();

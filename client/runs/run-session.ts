@@ -25,7 +25,7 @@ export interface RunSessionOptions {
   readonly reader: TextReader;
   /** Called after changes, at most four times per second, and immediately when the run is cancelled. */
   onChange(view: ResultsView): void;
-  /** Called once, if the reader stores the run. */
+  /** Called if the reader stores the run: at its start, and at the end of a search. */
   onSettings?(settings: readonly RunSetting[]): void;
 }
 

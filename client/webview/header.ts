@@ -66,6 +66,7 @@ export function createHeader(
       experiment.textContent = view.experiment;
       file.textContent = view.file;
       if (state !== view.state) button.textContent = view.state === 'running' ? 'Cancel' : 'Run again';
+      button.hidden = view.isComparison === true;
       badge.textContent = view.state;
       badge.dataset.state = view.state;
       answer.replaceChildren(...withBoldNames(headline?.answer ?? ''));

@@ -13,7 +13,7 @@ import type { ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { withPythonSources } from '../../runtime/host/runs/python-sources.ts';
 import { systemOf } from '../../runtime/host/runs/run-sources.ts';
 import { summaryOf } from '../../runtime/host/runs/run-summary.ts';
-import { settingsOfPlan } from '../../runtime/host/runs/settings/settings-of-plan.ts';
+import { settingsOfRun } from '../../runtime/host/runs/settings/settings-of-run.ts';
 import { createStoreSink } from '../../runtime/host/runs/store-sink.ts';
 import { type Environment, UsageError } from '../environment.ts';
 import type { PreparedRun } from '../prepare-runs.ts';
@@ -60,7 +60,7 @@ export async function runRecorded(
 
   const execute: ExecuteRun = async (planned, prepared, { facts, ...options }, runner, environment) => {
     const { experiment } = prepared;
-    const settings = store && settingsOfPlan(experiment, options.seed);
+    const settings = store && settingsOfRun(experiment, options.seed);
     describe({ ...systemOf(version), settings, note: run.note ?? prepared.note });
     // Until its records are replaced, a continued run keeps the inputs from which they were computed.
     const factsSink = afterFirstRecords(() => {
@@ -77,6 +77,8 @@ export async function runRecorded(
     const cache = resumed?.store ?? environment.store;
     const outcome = await runOne(planned, prepared, recording, runner, { ...environment, interrupt, store: cache });
     if (store) resumed?.settle([endedRun(outcome, [experiment]), ...siblingsOf(store, run)]);
+    if (store && experiment.search && outcome.records.length > 0)
+      described = { ...described, settings: settingsOfRun(experiment, options.seed, outcome.records) };
     const file = options.file ?? options.origin?.file;
     if (outcome.end === 'finished' && file !== undefined)
       described = await withPythonSources(

@@ -260,7 +260,7 @@ Measured times come from files: \`overlay: fromNcclTests("./all_reduce.log")\` i
 | Is my measured bandwidth what the network allows? | \`chart line(x: size, y: busBandwidth, overlay: fromNcclTests("./log.txt"))\` |
 | Is the difference larger than the noise? | \`repeat 10\`, \`band: ci95\` in the chart, \`ci95(loss)\` in a column |
 
-Before a long execution, \`syncline run FILE --quick\` first runs a subset within seconds. \`--set 'size=64 MiB'\` replaces a
+Before a long run, \`syncline run FILE --quick\` first runs a subset within seconds. \`--set 'size=64 MiB'\` replaces a
 value without an edit. \`syncline test FILE\` exits with 1 if a claim does not hold.
 
 ## Common mistakes

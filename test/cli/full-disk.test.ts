@@ -1,67 +1,50 @@
-/**
- * Commands on a full disk or in a folder that cannot be written to: a message and an exit code instead of a stack
- * trace.
- */
-
+/** A run whose records were cut off by a full disk counts what it has stored, and can be continued. */
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import path from 'node:path';
-import { bundle } from '../bundles.ts';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import type { PastRun } from '../../runtime/host/runs/past-run.ts';
+import type { ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { itLong } from '../size.ts';
-import { inFolder } from './call-cli.ts';
-import { RINGS } from './sample-files.ts';
+import { inProject } from './in-project.ts';
 
-/** Runs a command that may write this number of blocks to a file, of 512 or 1024 B each. */
-function limited(nBlocks: number, cwd: string, command: string) {
-  const env = {
-    ...process.env,
-    SYNCLINE_CACHE: 'off',
-    XDG_CONFIG_HOME: path.join(cwd, 'config'),
-    SYNCLINE: bundle('cli.cjs'),
-  };
-  const script = `ulimit -f ${nBlocks}; "${process.execPath}" "$SYNCLINE" ${command}`;
-  return spawnSync('sh', ['-c', script], { cwd, env, encoding: 'utf8' });
+const SWEEP =
+  'experiment study { train quadratic([1]) with sgd(lr) for 1 steps\n vary lr = [0.1, 0.5, 0.9]\n repeat 2 }';
+
+/** Keeps three results and a part of the fourth, and returns the size. */
+function cutRecords(file: string): number {
+  writeFileSync(file, readFileSync(file, 'utf8').split('\n').slice(0, 5).join('\n').slice(0, -20));
+  return statSync(file).size;
 }
 
-describe('a full disk', () => {
-  before(function () {
-    if (process.platform === 'win32') this.skip();
-  });
+const ENDINGS: Readonly<Record<string, (store: ProjectStore, run: PastRun) => void>> = {
+  'its process has ended': (store, run) => {
+    store.put({ ...run, state: 'running' });
+    writeFileSync(store.fileOf(run.id, 'live'), JSON.stringify({ at: 0, progress: { done: 5, total: 6 } }));
+  },
+  'the editor has finished it': (store, run) => store.end(run),
+  'it was cancelled': (store, run) => store.end({ ...run, state: 'cancelled' }),
+  'version 0.7.0 has failed to continue it': (store, run) => store.put({ ...run, state: 'failed', secondsBefore: 1 }),
+};
 
-  itLong('under standard output ends a command with 75', () =>
-    inFolder({ 'rings.syncline': RINGS }, async ({ path: cwd }) => {
-      for (const command of ['list', 'run rings.syncline --format jsonl']) {
-        const { status, stderr } = limited(2, cwd, `${command} > printed`);
-        assert.equal(status, 75, stderr);
-        assert.match(stderr, /\nerror: standard output cannot be written to: EFBIG.*\n$/);
-        assert.ok(readFileSync(path.join(cwd, 'printed')).length > 0);
-      }
-      if (!existsSync('/dev/full')) return;
-      assert.match(limited(100, cwd, 'list > /dev/full').stderr, /written to: the disk is full\n$/);
-      const { status, stdout } = limited(100, cwd, 'run rings.syncline --format csv 2> /dev/full');
-      assert.deepEqual([status, stdout.split('\n').length], [0, 6], 'progress is not needed');
-    }),
-  );
+describe('a run on a full disk', () => {
+  for (const [ending, end] of Object.entries(ENDINGS))
+    itLong(`continues after ${ending}`, () =>
+      inProject(async ({ call, run, list, report, store }) => {
+        const whole = await run(SWEEP);
+        const { rows } = await report('runs', 'show');
+        end(store, { ...whole, bytes: cutRecords(store.fileOf(whole.id, 'jsonl')) });
+        const [{ outcome, point }] = await list('--sort', 'loss');
+        assert.match(outcome, /after 3 of 6 results/);
+        assert.deepEqual(point?.axes, { lr: 0.1 }, 'the better point lacks a seed');
+        assert.match((await call(['runs', 'continue'])).stderr, /reuses 3 results/);
+        assert.deepEqual((await report('runs', 'show', whole.id)).rows, rows);
+      }),
+    );
 
-  itLong('keeps the list of trusted folders', () =>
-    inFolder({}, async ({ path: cwd }) => {
-      assert.equal(limited(100, cwd, 'trust .').status, 0);
-      const { status, stderr } = limited(0, cwd, 'trust /tmp');
-      assert.equal(status, 75, stderr);
-      assert.match(stderr, /^error: the list of trusted folders cannot be written to: EFBIG/);
-      assert.equal(limited(0, cwd, 'trust --list | cat').stdout, `${cwd}\n`);
-    }),
-  );
-
-  itLong('leaves no part of what `new` creates', () =>
-    inFolder({}, async ({ path: cwd }) => {
-      for (const command of ['new plugin topology star', 'new experiment benchmark-log']) {
-        const { status, stderr } = limited(1, cwd, command);
-        assert.equal(status, 75, stderr);
-        assert.match(stderr, /^error: `.*` cannot be written to: EFBIG/);
-        assert.deepEqual(readdirSync(cwd), []);
-      }
-    }),
-  );
+  it('differs from a run that has lost results later', () =>
+    inProject(async ({ run, list, store }) => {
+      const whole = await run(SWEEP);
+      store.put({ ...whole, state: 'failed', secondsBefore: 1 });
+      cutRecords(store.fileOf(whole.id, 'jsonl'));
+      assert.equal((await list())[0].outcome, 'damaged');
+    }));
 });

@@ -32,7 +32,10 @@ export const runOf = (root: string, text: string) =>
     new Date(),
   );
 
-export type ListedRun = Omit<RunRow, 'settings'> & { readonly settings: Record<string, unknown> };
+export type ListedRun = Omit<RunRow, 'settings'> & {
+  readonly settings: Record<string, unknown>;
+  readonly point?: Record<'axes' | 'settings' | 'metrics', Record<string, unknown>>;
+};
 
 export interface Project extends Folder {
   readonly store: ProjectStore;

@@ -46,7 +46,7 @@ describe('the table of runs', () => {
   const findTable = async () => {
     table = await frameWith('input[placeholder^="Filter, such as"]');
   };
-  const rows = () => table.locator('tbody tr');
+  const rows = () => table.locator('tbody tr:not(.group)');
   const hasRows = (n: number) => until(`the table has ${n} rows`, async () => (await rows().count()) === n);
   const press = (name: string) => table.locator('header').getByRole('button', { name, exact: true }).click();
   const sortBy = (name: string) => table.locator('thead').getByRole('button', { name, exact: true }).click();
@@ -143,22 +143,46 @@ describe('the table of runs', () => {
     await hasRows(12);
     await sortBy('loss');
     const heads = await table.locator('th').allTextContents();
-    assert.deepEqual(heads.slice(1, 7), ['run', 'loss', 'outcome', 'optimizer', 'lr', 'batch']);
+    assert.deepEqual(heads.slice(1, 7), ['run', 'loss', 'optimizer', 'lr', 'batch', 'outcome']);
     const best = VARIANTS[losses.indexOf(Math.min(...losses))];
     assert.deepEqual(await rows().first().locator('.setting').allTextContents(), Object.values(best).map(String));
-    await page
-      .locator('.monaco-list-row', { hasText: `tune: ${best.name}, lr ${best.lr}, batch ${best.batch}` })
-      .waitFor();
+    await page.locator('.monaco-list-row', { hasText: `${best.name}, lr ${best.lr}, batch ${best.batch}` }).waitFor();
     assert.ok(await page.locator('.view-line', { hasText: 'train' }).isVisible());
     assert.equal(await table.locator('.actions button:visible').count(), 0);
     await workbench.shoot('table-1-dark');
   });
 
+  it('finds the most accurate variant with a loss below a limit', async () => {
+    await table.getByLabel('Filter').fill('los<1');
+    await table.getByText('did you mean loss?').waitFor();
+    const losses = store.list().map(({ metric }) => metric!.best);
+    await table.getByLabel('Filter').fill(`loss<${losses.sort((a, b) => a - b)[5]}`);
+    await hasRows(5);
+    await press('Metrics…');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'testAccuracy' }).click();
+    await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+    await sortBy('testAccuracy');
+    const accuracies = (await rows().locator('td:nth-child(3)').allTextContents()).map(Number.parseFloat);
+    assert.deepEqual(
+      accuracies,
+      accuracies.toSorted((a, b) => b - a),
+    );
+    assert.ok(accuracies[0] > accuracies[4]);
+    await table.getByLabel('Filter').fill('');
+    await sortBy('loss');
+    await hasRows(12);
+  });
+
   it('compares the best four as a sweep, whose points open after a reload', async () => {
     await select(0);
+    await select(1);
+    await press('Compare');
+    await frameWith('text=2 points with 3 seeds each');
     await select(3, ['Shift']);
     await press('Compare');
-    await page.locator('.tab', { hasText: 'tune compared' }).waitFor();
+    const compared = await frameWith('text=4 points with 3 seeds each');
+    assert.equal(await compared.getByRole('button', { name: 'Run again' }).count(), 0);
+    assert.equal(await page.locator('.tab', { hasText: 'tune compared' }).count(), 1);
     await frameWith('text=/The lowest mean loss/');
     await workbench.shoot('table-2-compared');
     await reload(/from[\\"]+:[\\"]+compared/, /selected[\\"]+:\[[^\]]{48}/);
@@ -236,7 +260,7 @@ describe('the table of runs', () => {
       await until('it trains', () => store.heartbeatOf(id)?.underway?.records);
       const panel = await frameWith('.badge[data-state="running"]');
       await panel.getByRole('button', { name: 'Cancel' }).click();
-      await rows().first().getByText('cancelled after 0 of 3 runs').waitFor();
+      await rows().first().getByText('cancelled after 0 of 3 results').waitFor();
     };
     await cancel();
     const counts = async () => [store.list().length, await page.locator('.tab').count()];
@@ -261,6 +285,7 @@ describe('the table of runs', () => {
     writeFileSync(store.fileOf('copy999', 'json'), '{');
     await workbench.command('Syncline: Show Table of Runs');
     await findTable();
+    await table.getByLabel('Experiment').selectOption('All experiments');
     await table.getByText('1000 runs').or(table.getByText('1 selected')).waitFor();
     await hasRows(100);
     await table.getByRole('button', { name: 'Show more' }).click();

@@ -1,8 +1,12 @@
 /** The columns of the table of runs. Results come before the settings, so that no number of settings pushes them out of view. */
 import { formatDuration } from '../../../runtime/base/units/time-left.ts';
 import { metricEnds, type RunRow } from '../../../runtime/host/runs/run-rows.ts';
-import { bySetting, ORDERS, type Order, type RunOrder } from '../../../runtime/host/runs/select-rows.ts';
-import { settingColumns } from '../../../runtime/host/runs/settings/setting-columns.ts';
+import { METRIC_PREFIX } from '../../../runtime/host/runs/selection/filter.ts';
+import type { RunOrder } from '../../../runtime/host/runs/selection/orders.ts';
+import type { RunGroup } from '../../../runtime/host/runs/selection/run-groups.ts';
+import { metricCell, metricValue, type SelectedRow } from '../../../runtime/host/runs/selection/run-points.ts';
+import type { Selection } from '../../../runtime/host/runs/selection/select-runs.ts';
+import { settingsLabel } from '../../../runtime/host/runs/settings/setting-columns.ts';
 import { startOf } from '../../history/run-label.ts';
 import { OPEN_COMMAND, type TableRequest } from '../../history/table-actions.ts';
 
@@ -14,18 +18,14 @@ export interface TableCell {
 }
 
 export interface TableColumn {
-  /** Identifies it in the saved state. */
-  readonly key: string;
+  /** The `sort` of a query; absent if it cannot be sorted. */
+  readonly key?: string;
   readonly head: string;
   readonly title?: string;
   /** The class of its cells. */
   readonly style: string;
-  cellOf(row: RunRow): TableCell;
+  cellOf(row: SelectedRow): TableCell;
 }
-
-/** The order of a column, also if no listed run has it. */
-export const orderOf = (key: string): Order =>
-  Object.hasOwn(ORDERS, key) ? ORDERS[key as RunOrder] : bySetting(key.slice(1));
 
 const column = (key: RunOrder, head: string, style: string, cellOf: TableColumn['cellOf']): TableColumn => ({
   key,
@@ -34,36 +34,68 @@ const column = (key: RunOrder, head: string, style: string, cellOf: TableColumn[
   cellOf,
 });
 
-export function tableColumns(rows: readonly RunRow[]): readonly TableColumn[] {
+export function tableColumns({ rows, metrics }: Selection, groups: readonly RunGroup[]): readonly TableColumn[] {
   const now = new Date();
   const hasNotes = rows.some(({ comment }) => comment);
   return [
     column('name', 'run', 'run', runCell),
-    ...metricColumns(rows),
+    ...mainColumns(rows, metrics),
+    ...metrics.map(metricColumn),
+    ...(rows.some(({ point }) => point?.label) ? [POINT_COLUMN] : []),
+    ...(groups.length === 1 ? settingColumns(groups[0]) : [settingsColumn(groups)]),
     column('claims', 'outcome', 'outcome', ({ outcome, problem }) => ({ text: outcome, title: problem })),
-    ...settingColumns(rows).map(({ path, name }) => ({
-      key: `.${path}`,
-      head: name,
-      title: path,
-      style: 'setting',
-      cellOf: (row: RunRow) => settingCell(row, path),
-    })),
     ...(hasNotes ? [column('note', 'note', 'note', ({ comment = '' }) => ({ text: comment, title: comment }))] : []),
     column('started', 'started', 'detail first', (row) => ({ text: startOf(row, now) })),
     column('duration', 'duration', 'detail', ({ seconds }) => ({ text: formatDuration(1000 * seconds) })),
-    column('file', 'file', 'detail', ({ file }) => ({ text: file })),
     column('id', 'id', 'detail', ({ id }) => ({ text: id })),
   ];
 }
 
-const runCell = ({ id, name, experiment, file }: RunRow): TableCell => ({
+const runCell = ({ id, name, experiment, fileLabel }: RunRow): TableCell => ({
   text: name || experiment || id,
-  title: `${name ? `${name}: ` : ''}${experiment} in ${file}`,
+  title: `${name ? `${name}: ` : ''}${experiment} in ${fileLabel}`,
   request: { type: 'command', command: OPEN_COMMAND, ids: [id] },
 });
 
-/** The name of the metric is in the head if all runs have the same one. */
-function metricColumns(rows: readonly RunRow[]): readonly TableColumn[] {
+const metricColumn = (name: string): TableColumn => ({
+  key: METRIC_PREFIX + name,
+  head: name,
+  title: `${name}, averaged over the seeds`,
+  style: 'result',
+  cellOf: (row) => ({ text: metricCell(row, name), title: String(metricValue(row, name) ?? '') }),
+});
+
+const POINT_COLUMN: TableColumn = {
+  head: 'point',
+  title: 'The best point that meets the filter',
+  style: 'point',
+  cellOf: ({ point }) => ({ text: point?.label ?? '', title: point?.label }),
+};
+
+const settingColumns = ({ columns }: RunGroup): readonly TableColumn[] =>
+  columns.map(({ path, name }) => ({
+    key: `.${path}`,
+    head: name,
+    title: path,
+    style: 'setting',
+    cellOf: (row) => settingCell(row, path),
+  }));
+
+/** Several experiments share one column, because few of their settings are the same. */
+function settingsColumn(groups: readonly RunGroup[]): TableColumn {
+  const columnsOf = new Map(groups.map(({ group, columns }) => [group, columns]));
+  return {
+    head: 'settings',
+    style: 'setting all',
+    cellOf({ settings, group }) {
+      const text = settingsLabel(settings, columnsOf.get(group) ?? []);
+      return { text, title: text };
+    },
+  };
+}
+
+/** The main metric, unless it is among the `requested` ones. Its name is in the head if all runs have the same one. */
+function mainColumns(rows: readonly RunRow[], requested: readonly string[]): readonly TableColumn[] {
   const names = [...new Set(rows.flatMap(({ metric }) => metric?.name ?? []))];
   const hasRanges = rows.some((row) => metricEnds(row).length > 1);
   const head = names.length === 1 ? names[0] : 'result';
@@ -71,7 +103,7 @@ function metricColumns(rows: readonly RunRow[]): readonly TableColumn[] {
     text: [names.length > 1 && row.metric?.name, metricEnds(row)[0]].filter(Boolean).join(' '),
   }));
   const worst = column('worst', 'worst', 'result', (row) => ({ text: metricEnds(row).at(-1) ?? '' }));
-  return names.length === 0 ? [] : hasRanges ? [best, worst] : [best];
+  return names.every((name) => requested.includes(name)) ? [] : hasRanges ? [best, worst] : [best];
 }
 
 function settingCell({ id, settings }: RunRow, path: string): TableCell {

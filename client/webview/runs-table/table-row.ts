@@ -1,12 +1,12 @@
 /** A row of the table of runs. It changes only the cells that differ, so that an update never swallows a click. */
-import type { RunRow } from '../../../runtime/host/runs/run-rows.ts';
+import type { SelectedRow } from '../../../runtime/host/runs/selection/run-points.ts';
 import type { TableRequest } from '../../history/table-actions.ts';
 import { element } from '../element.ts';
 import type { TableCell, TableColumn } from './columns.ts';
 
 export interface TableRow {
   readonly element: HTMLElement;
-  show(row: RunRow, columns: readonly TableColumn[], isSelected: boolean): void;
+  show(row: SelectedRow, columns: readonly TableColumn[], isSelected: boolean): void;
 }
 
 export interface RowListeners {

@@ -58,7 +58,7 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     why:
       'The number of points is the product of the axis lengths. The estimate follows from the number of transfers, ' +
       'or from the steps and their work. With `until`, it assumes that all runs reach their limit.',
-    fix: 'Vary fewer axes or values, give a search a smaller budget, or reduce the grid for one execution with `--quick`.',
+    fix: 'Vary fewer axes or values, give a search a smaller budget, or reduce the grid for one run with `--quick`.',
   },
   {
     code: 'vary/empty',

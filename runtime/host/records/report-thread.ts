@@ -2,10 +2,12 @@
  * The thread that reads the text of runs for an editor. For an active run it answers each piece of text, for charts
  * with other options each question; stored results are read at once.
  */
+
 import { parentPort, workerData } from 'node:worker_threads';
 import { urlSpellings } from '../files/url-spellings.ts';
 import { describeStored } from '../runs/describe-stored.ts';
 import { openProjectStore } from '../runs/project-store.ts';
+import { readPoints } from '../runs/selection/read-points.ts';
 import { createStoreSink } from '../runs/store-sink.ts';
 import type { Judging } from './judge.ts';
 import { readAsJudged } from './read-results.ts';
@@ -30,10 +32,16 @@ export interface Describing {
   readonly describes: true;
 }
 
-const given = workerData as RunReaderOptions | StoredText | Redrawing | Describing;
+/** Used instead of `RunReaderOptions` to read the metrics for the table of runs. */
+export interface ReadingPoints {
+  readonly readsPoints: true;
+}
+
+const given = workerData as RunReaderOptions | StoredText | Redrawing | Describing | ReadingPoints;
 
 if ('redraws' in given) answerEach(createRedrawer());
 else if ('describes' in given) answerEach(describeStored);
+else if ('readsPoints' in given) answerEach(readPoints);
 else if ('stored' in given) {
   const { text, name, judging } = given.stored;
   parentPort?.postMessage(orProblem((): StoredAnswer => ({ results: readAsJudged(text, name, judging) })));

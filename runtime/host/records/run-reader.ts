@@ -11,7 +11,7 @@ import { createRecordReader } from '../../base/records/decode.ts';
 import { type Difference, differenceOf } from '../../report/difference.ts';
 import { piecesOf } from '../../report/pieces-of-difference.ts';
 import type { RunSetting } from '../runs/settings/setting.ts';
-import { settingsOfPlan } from '../runs/settings/settings-of-plan.ts';
+import { settingsOfRun } from '../runs/settings/settings-of-run.ts';
 import { type Judging, judge } from './judge.ts';
 import { createRunLog, type RunSink } from './run-log.ts';
 
@@ -39,7 +39,7 @@ export interface RunNews {
   readonly nReused?: number;
   /** The reason why records are not stored. */
   readonly notStored?: string;
-  /** Only in the first answer, if the run is stored. */
+  /** If the run is stored: in the first answer, and again at the end of a search. */
   readonly settings?: readonly RunSetting[];
 }
 
@@ -100,7 +100,8 @@ export function createRunReader(
         isBehind = false;
       }
       const [runs, notStored, difference] = [log.progress(), sink?.problem?.(), parts.shift()];
-      const settings = isFirst && sink && settingsOfPlan(experiment);
+      const trials = running?.isOver && experiment.search ? log.records : undefined;
+      const settings = (isFirst || trials) && sink && settingsOfRun(experiment, experiment.seed, trials);
       isFirst = false;
       return {
         ...(runs && { runs }),

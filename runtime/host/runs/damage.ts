@@ -16,19 +16,19 @@ export function damageOfFile(run: PastRun, file: string): string | undefined {
   const stat = statOf(file);
   if (!stat?.isFile()) return `its records, ${path.basename(file)}, are missing`;
   if (run.isReal || stat.size === run.bytes) return undefined;
-  const lastLine =
-    readPart(file, Math.max(0, stat.size - TAIL), TAIL)
-      .trimEnd()
-      .split('\n')
-      .at(-1) ?? '';
-  const isCut =
-    run.state === 'done' ? recordHead(lastLine)?.type !== 'end' || !lastLine.endsWith('}') : stat.size === 0;
+  const isCut = run.state === 'done' ? !hasEndRecord(file, stat.size) : stat.size === 0;
   if (isCut) return `its records, ${path.basename(file)}, are incomplete`;
   return run.bytes === undefined ? undefined : damageOfRecords(run, readPlain(file) ?? '');
 }
 
-/** The same for the text of its records, all of which are parsed. */
-export function damageOfRecords({ id, state, runs, isReal }: PastRun, text: string): string | undefined {
+export function hasEndRecord(file: string, size: number): boolean {
+  const tail = readPart(file, Math.max(0, size - TAIL), TAIL).trimEnd();
+  const lastLine = tail.slice(tail.lastIndexOf('\n') + 1);
+  return recordHead(lastLine)?.type === 'end' && lastLine.endsWith('}');
+}
+
+/** Like `damageOfFile`, for the text of its records, all of which are parsed. */
+export function damageOfRecords({ id, state, runs, isReal, bytes }: PastRun, text: string): string | undefined {
   const records = orProblem(() => decodeRecords(text));
   if ('problem' in records) return `its records, ${id}.jsonl, are invalid: ${records.problem}`;
   const isResult = ({ type }: RunRecord): boolean => type === 'summary' || type === 'failure';
@@ -36,6 +36,8 @@ export function damageOfRecords({ id, state, runs, isReal }: PastRun, text: stri
   const isSearch = records.some((record) => record.type === 'header' && record.nRuns !== undefined);
   const hasEnded = state !== 'running' && state !== 'interrupted';
   if (!hasEnded || isReal || isSearch || nResults >= runs.done) return undefined;
+  // Nothing was lost after the run: up to 0.7.0, it counted results that a full disk had refused.
+  if (Buffer.byteLength(text) === bytes) return undefined;
   return `its records, ${id}.jsonl, have ${nResults} of ${runs.done} results`;
 }
 

@@ -1,4 +1,4 @@
-/** Derives from the records of a run what versions up to 0.6.0 have not stored with it: its settings and outcomes. */
+/** Derives from the records of a run what earlier versions have not stored with it: its settings, trials and outcomes. */
 
 import { PLAN_VERSION } from '../../api/plan.ts';
 import type { HeaderRecord } from '../../api/run.ts';
@@ -9,15 +9,19 @@ import { experimentOf } from '../records/read-results.ts';
 import { orProblem } from '../records/report-answer.ts';
 import type { PastRun, RunSummary } from './past-run.ts';
 import { summaryOf } from './run-summary.ts';
-import { settingsOfPlan } from './settings/settings-of-plan.ts';
+import { settingsOfRun } from './settings/settings-of-run.ts';
 
 export type StoredDescription = Partial<RunSummary> & Required<Pick<PastRun, 'settings'>>;
 
-/** From the line of the header. It is not validated, which would take longer than the rest; an invalid one has no settings. */
-export function storedSettings(line: string): StoredDescription['settings'] {
+/**
+ * From the line of the header, and for a search from all `records`. The header is not validated, which would take longer
+ * than the rest; an invalid one has no settings.
+ */
+export function storedSettings(line: string, records: () => string): StoredDescription['settings'] {
   const settings = orProblem(() => {
     const { plan, seed } = JSON.parse(line) as HeaderRecord;
-    return plan?.version === PLAN_VERSION ? settingsOfPlan(plan.experiments[0], seed) : [];
+    const trials = plan?.experiments[0].search && decodeRecords(records().slice(line.length));
+    return plan?.version === PLAN_VERSION ? settingsOfRun(plan.experiments[0], seed, trials) : [];
   });
   return 'problem' in settings ? [] : settings;
 }
@@ -26,8 +30,10 @@ export function describeStored(records: string): StoredDescription {
   const header = headerIn(records);
   const found = header && experimentOf(header);
   if (!found) return { settings: [] };
-  const summary = orProblem(() => summaryOf(createReport(found.experiment, decodeRecords(records))));
-  const settings = settingsOfPlan(found.experiment, header.seed);
+  const decoded = orProblem(() => decodeRecords(records));
+  if ('problem' in decoded) return { settings: settingsOfRun(found.experiment, header.seed) };
+  const summary = orProblem(() => summaryOf(createReport(found.experiment, decoded)));
+  const settings = settingsOfRun(found.experiment, header.seed, decoded);
   // The records of a quick run do not say how many seeds its claims need.
   const { claims, ...others } = 'problem' in summary ? { claims: undefined } : summary;
   return { ...others, ...(claims && !header.origin?.quick && { claims }), settings };

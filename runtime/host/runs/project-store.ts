@@ -2,6 +2,7 @@
  * The store of runs in a project's folder; docs/reference/runs.md lists its files. It needs no lock: only the process of
  * a run writes its metadata and records, and labels and requests to stop are in other files.
  */
+
 import { accessSync, closeSync, constants, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -11,7 +12,7 @@ import { completeLines, withCurves } from '../../base/records/scan.ts';
 import { sha256 } from '../cache/sha256.ts';
 import { isInside } from '../files/is-inside.ts';
 import { appendPlain, openToAppend, readPlain, statOf, writePlain } from '../files/plain-files.ts';
-import { damageOfFile, runWithoutMetadata } from './damage.ts';
+import { damageOfFile, hasEndRecord, runWithoutMetadata } from './damage.ts';
 import { curvesIn, type Heartbeat, heartbeatSchema, identityOf, isAlive } from './heartbeat.ts';
 import {
   labelsSchema,
@@ -23,6 +24,7 @@ import {
   secondsAt,
 } from './past-run.ts';
 import { describeEvicted, expiredRuns, LIMITS, type StoreLimits } from './retention.ts';
+import { storedProgress } from './stored-progress.ts';
 
 export const STORE_NAME = '.syncline-runs';
 
@@ -87,6 +89,7 @@ export function openProjectStore(root: string, project = root, clock: ProjectSto
   const folder = path.join(project, STORE_NAME);
   const base = pathToFileURL(path.join(root, STORE_NAME)).href;
   const parsed = new Map<string, { readonly stamps: readonly (string | undefined)[]; readonly run: PastRun }>();
+  const counts = new Map<string, { readonly stamp: string; readonly runs: PastRun['runs'] }>();
   const exists = (): boolean => statOf(folder)?.isDirectory() === true;
   const fileOf: ProjectStore['fileOf'] = (id, extension) => `${folder}${path.sep}${path.basename(id)}.${extension}`;
   const heartbeatOf = (id: string) => parseJson(heartbeatSchema, readPlain(fileOf(id, 'live')));
@@ -114,6 +117,38 @@ export function openProjectStore(root: string, project = root, clock: ProjectSto
     );
   }
 
+  function recount(id: string, counted: PastRun['runs']): PastRun['runs'] {
+    const stat = statOf(fileOf(id, 'jsonl'));
+    const stamp = `${stat?.mtimeMs} ${stat?.size} ${counted.total}`;
+    const known = counts.get(id);
+    const runs = known?.stamp === stamp ? known.runs : storedProgress(readPlain(fileOf(id, 'jsonl')) ?? '', counted);
+    counts.set(id, { stamp, runs });
+    return runs;
+  }
+
+  /** Up to 0.7.0, a continuation that failed kept the count of the heartbeat. The size shows that no record was lost since. */
+  function withStoredCount(run: PastRun): PastRun {
+    const isSuspect = run.secondsBefore !== undefined && (run.state === 'failed' || run.state === 'cancelled');
+    return isSuspect && run.bytes === sizeOf(run.id) ? { ...run, runs: recount(run.id, run.runs) } : run;
+  }
+
+  /** A run whose results were not all stored counts as interrupted, and says nothing about the lost ones. */
+  function asRecorded(run: PastRun): PastRun {
+    if (run.state === 'done' && hasEndRecord(fileOf(run.id, 'jsonl'), sizeOf(run.id))) return run;
+    const runs = recount(run.id, run.runs);
+    if (run.state !== 'done' && runs.done >= run.runs.done) return { ...run, runs };
+    const state = run.state === 'done' ? 'interrupted' : run.state;
+    return {
+      ...run,
+      state,
+      runs,
+      claims: { hold: 0, total: 0 },
+      nFailures: 0,
+      incomplete: undefined,
+      metric: undefined,
+    };
+  }
+
   /** `undefined` if the run has neither metadata nor records. */
   function metadataOf(id: string): PastRun | undefined {
     const [metadata, records] = [fileOf(id, 'json'), fileOf(id, 'jsonl')];
@@ -128,7 +163,7 @@ export function openProjectStore(root: string, project = root, clock: ProjectSto
     const resolve = (address: string): string => (URL.canParse(address, base) ? new URL(address, base).href : base);
     const stored = found?.id === id ? withAddresses(found, resolve) : runWithoutMetadata(id, records, metadata, base);
     const problem = stored.state === 'damaged' ? undefined : damageOfFile(stored, records);
-    const run: PastRun = problem ? { ...stored, state: 'damaged', problem } : stored;
+    const run: PastRun = problem ? { ...stored, state: 'damaged', problem } : withStoredCount(stored);
     parsed.set(id, { stamps, run });
     return run;
   }
@@ -140,8 +175,9 @@ export function openProjectStore(root: string, project = root, clock: ProjectSto
     const state = isAlive(heartbeat, clock.now()) ? 'running' : 'interrupted';
     // The run may have ended between the two reads.
     if (metadataOf(id) !== run) return find(id);
-    const seconds = secondsAt(run, heartbeat?.at ?? 0);
-    return { ...run, ...labelsOf(id), state, seconds, runs: heartbeat?.progress ?? run.runs };
+    const seconds = heartbeat ? secondsAt(run, heartbeat.at) : run.seconds;
+    const counted = heartbeat?.progress ?? run.runs;
+    return { ...run, ...labelsOf(id), state, seconds, runs: state === 'running' ? counted : recount(id, counted) };
   }
 
   const hasOtherAttempt: ProjectStore['hasOtherAttempt'] = ({ id, started }) => {
@@ -237,9 +273,13 @@ export function openProjectStore(root: string, project = root, clock: ProjectSto
     end(run) {
       if (hasOtherAttempt(run)) return run;
       const seconds = secondsAt(run, clock.now());
-      const ended = { ...run, seconds, bytes: sizeOf(run.id), evicted: describeEvicted(prune()) };
-      put(ended);
-      for (const extension of ['live', 'cancel'] as const) rmSync(fileOf(run.id, extension), { force: true });
+      const ended = { ...asRecorded(run), seconds, bytes: sizeOf(run.id), evicted: describeEvicted(prune()) };
+      try {
+        put(ended);
+      } finally {
+        // With its heartbeat, a run of the editor would count as running until the window closes.
+        for (const extension of ['live', 'cancel'] as const) rmSync(fileOf(run.id, extension), { force: true });
+      }
       return ended;
     },
     label(id, labels) {

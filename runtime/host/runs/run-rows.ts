@@ -1,7 +1,11 @@
 /** The rows of the table of runs, for the editor and the terminal. */
+import { decoded } from '../../base/files/relative-paths.ts';
+import { describePointCount } from '../../base/text/point-count.ts';
 import { formatQuantity } from '../../base/units/format.ts';
+import { distinctPaths } from './distinct-paths.ts';
 import { editedNames } from './edited-names.ts';
 import { isQuickRun, type PastRun } from './past-run.ts';
+import { SEARCH } from './settings/setting.ts';
 import { describeChanges } from './settings/setting-columns.ts';
 import { type ShownSettings, shownSettings } from './settings/shown-settings.ts';
 
@@ -10,6 +14,10 @@ export interface RunRow
     PastRun,
     'id' | 'experiment' | 'file' | 'name' | 'comment' | 'started' | 'seconds' | 'state' | 'pinned' | 'metric' | 'claims'
   > {
+  /** Identifies its experiment and file. */
+  readonly group: string;
+  /** The name of its file, with folders if another file has the same name. */
+  readonly fileLabel: string;
   /** Since the previous run of the experiment: `lr 0.003 → 0.03`. */
   readonly changes: string;
   /** The definitions that were edited since then, for filters: `rate 0.2`. */
@@ -24,16 +32,20 @@ export interface RunRow
 /** `open`: nothing has failed, but some runs or claims have no result. */
 export type Verdict = 'passed' | 'open' | 'failed';
 
+export const groupOf = ({ experiment, source }: Pick<PastRun, 'experiment' | 'source'>): string =>
+  `${experiment} ${decoded(source)}`;
+
 /** `runs` are sorted, latest first. */
 export function runRows(runs: readonly PastRun[]): readonly RunRow[] {
   const inOrder = runs.toReversed();
   const allSettings = shownSettings(inOrder);
+  const fileLabels = distinctPaths(runs.map(({ source }) => source));
   const previous = new Map<string, Pick<RunRow, 'experiment' | 'settings'>>();
   const previousRuns = new Map<string, PastRun>();
   const rows = inOrder.map((run, i): RunRow => {
     const { id, experiment, file, name, comment, started, seconds, state, pinned, metric, claims, nFailures } = run;
     const described = { experiment, settings: allSettings[i] };
-    const key = `${experiment} ${run.source}`;
+    const key = groupOf(run);
     const before = previous.get(key);
     const runBefore = previousRuns.get(key);
     // A repeated run says nothing about the edits of the file.
@@ -41,6 +53,8 @@ export function runRows(runs: readonly PastRun[]): readonly RunRow[] {
     if (!run.repeats && run.settings?.length) previous.set(key, described);
     return {
       ...{ id, experiment, file, name, comment, started, seconds, state, pinned, metric, claims },
+      group: key,
+      fileLabel: fileLabels.get(run.source) ?? file,
       changes: repetitionOf(run) ?? (before ? describeChanges(before, described) : ''),
       edits: runBefore && !run.repeats && !run.isReal ? editedNames(runBefore, run) : [],
       outcome: outcomeOf(run),
@@ -72,7 +86,7 @@ export function outcomeOf(run: PastRun): string {
 
 function resultsOf({ state, claims, runs, nFailures, incomplete, settings }: PastRun): readonly (string | false)[] {
   const nSeeds = Number(settings?.find(({ path }) => path === 'seeds')?.values[0] ?? 1);
-  const all = counted(runs.total, nSeeds > 1 ? 'run' : 'point');
+  const all = counted(runs.total, nSeeds > 1 ? 'result' : 'point');
   if (state !== 'done' && runs.total === 0) return [state];
   if (state !== 'done') return [`${state}${state === 'running' ? ',' : ' after'} ${runs.done} of ${all}`];
   const { hold, total, undecided = 0 } = claims;
@@ -81,7 +95,10 @@ function resultsOf({ state, claims, runs, nFailures, incomplete, settings }: Pas
     total > undecided && `${hold}/${total} claims hold`,
     undecided > 0 && `${counted(undecided, 'claim')} undecided`,
   ];
-  return parts.some(Boolean) ? parts : [all];
+  if (parts.some(Boolean)) return parts;
+  // A search repeats only some of its points.
+  const isGrid = runs.total % nSeeds === 0 && !settings?.some(({ path }) => path === SEARCH);
+  return [isGrid ? describePointCount(runs.total / nSeeds, nSeeds) : all];
 }
 
 function verdictOf({ state, claims, nFailures, incomplete, repeats }: PastRun): Verdict {

@@ -44,8 +44,15 @@ describe('status sentence', () => {
   it('has the progress of a run', () => {
     assert.equal(statusSentence(view({})), '12 of 48 points');
     const seeds = (done: number) => view({ report: { ...report, progress: { done, total: 48, seeds: 4 } } });
-    assert.equal(statusSentence(seeds(12)), '12 of 48 runs');
-    assert.equal(statusSentence(seeds(48)), '48 runs at 12 points');
+    assert.equal(statusSentence(seeds(12)), '12 of 48 results');
+    assert.equal(statusSentence(seeds(48)), '12 points with 4 seeds each');
+  });
+
+  it('counts the points of compared runs with different numbers of seeds', () => {
+    const axes = ['lr', 'seed'].map((name) => ({ name, unit: '' }));
+    const rows = [1, 2, 2, 2].map((lr, seed) => ({ lr, seed }));
+    const joined = { ...report, axes, rows, progress: { done: 4, total: 4 } };
+    assert.equal(statusSentence(view({ report: joined, isComparison: true })), '2 points with 1 to 3 seeds each');
   });
 
   it('says that it waits before the first record', () => {

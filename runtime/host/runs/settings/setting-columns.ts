@@ -25,12 +25,15 @@ export function shortName(path: string): string {
   return VAGUE.test(name) && name !== path ? `${shortName(parentOf(path))}.${name}` : name;
 }
 
-/** Runs whose settings are unknown are ignored. An argument follows its kind. */
-export function settingColumns(all: readonly Described[]): readonly SettingColumn[] {
+/** Runs whose settings are unknown are ignored. An argument follows its kind. `isRequired` adds settings that do not differ. */
+export function settingColumns(
+  all: readonly Described[],
+  isRequired?: (path: string) => boolean,
+): readonly SettingColumn[] {
   const runs = all.filter(({ settings }) => OPERATION in settings);
   const paths = new Set<string>();
   for (const { settings } of runs) for (const path in settings) paths.add(path);
-  const differing = [...paths].filter((path) => path !== POINTS && differs(path, runs));
+  const differing = [...paths].filter((path) => path !== POINTS && (differs(path, runs) || isRequired?.(path)));
   const shown = differing.filter((path) => !isImplied(path, differing, runs));
   const tops = [...new Set([...paths].map(topOf))];
   // The method is what readers look for first.

@@ -2,6 +2,7 @@
  * Derives the settings of a run from the points of its experiment. Like the ids of points, they do not depend on the names
  * of variables and axes, on the order of values, or on other experiments.
  */
+
 import type { Body } from '../../../api/body.ts';
 import type { Param } from '../../../api/descriptor.ts';
 import type { Expr, KindValue } from '../../../api/expr.ts';
@@ -14,6 +15,7 @@ import { rowsOf } from '../../../base/expr/axis-values.ts';
 import { beforeRun, spreadPoints } from '../../../base/expr/before-run.ts';
 import { unitOfParam } from '../../../base/expr/check-param.ts';
 import { NOT_GIVEN } from '../../../base/expr/not-given.ts';
+import type { PointScope } from '../../../base/expr/point-scope.ts';
 import { partsOf } from '../../../base/expr/walk.ts';
 import { withoutDetails } from '../../../base/files/large-files.ts';
 import { decoded } from '../../../base/files/relative-paths.ts';
@@ -22,7 +24,17 @@ import { valuesOf } from '../../../bodies/kind-of-value.ts';
 import { canonicalJson, type SpecContent } from '../../../operations/content-id.ts';
 import { createSpecAt } from '../../../operations/spec-at-point.ts';
 import { builtinCatalog } from '../../../plugins/catalog.ts';
-import { OPERATION, POINTS, type RunSetting, shortHash } from './setting.ts';
+import { pathEnd } from '../distinct-paths.ts';
+import {
+  compareValues,
+  OPERATION,
+  POINTS,
+  type PointSettings,
+  type RunSetting,
+  SEARCH,
+  shortHash,
+  type Version,
+} from './setting.ts';
 
 /** Of a larger grid, this many points are evaluated, and one more for each value of an axis. */
 const MAX_POINTS = 2000;
@@ -32,6 +44,8 @@ const MAX_VALUES = 4;
 const MAX_BETWEEN = 100;
 /** Characters of a value. */
 const MAX_LENGTH = 40;
+/** Names at the end of the path of a file that are stored. */
+const MAX_PATH_PARTS = 3;
 
 /** The units of the numbers of an operation. Those of arguments follow from their parameter. */
 const UNITS: Readonly<Record<string, string>> = { size: 'B', time: 's' };
@@ -42,6 +56,8 @@ interface Entry extends Pick<RunSetting, 'path' | 'unit' | 'isKind' | 'isDefault
   /** Identifies the value, if it does not do so itself. */
   readonly key?: string;
   readonly version?: string;
+  /** The end of the path of a file. */
+  readonly file?: string;
 }
 
 /** `seed` replaces the seed of the experiment. Empty if the grid is invalid. */
@@ -69,18 +85,27 @@ export function settingsOfPlan(experiment: Experiment, seed = experiment.seed): 
   return [...[...byPath.values()].map(settingOf), { path: POINTS, values: [text], hash, versions: [[text, hash]] }];
 }
 
+/** Returns the function that evaluates the settings in the scope of a point. They are empty if that fails. */
+export function createPointSettings(experiment: Experiment): (scopeOf: () => PointScope) => PointSettings {
+  const specAt = createSpecAt(experiment);
+  const hashes = new Map<string, string>();
+  return (scopeOf) => {
+    const entries = orUndefined(() => entriesOfSpec(specAt(scopeOf(), experiment.seed), hashes)) ?? [];
+    return Object.fromEntries(entries.map(({ path, value, version }) => [path, { value, version }]));
+  };
+}
+
 const keyOf = ({ key, value }: Entry): string => key ?? JSON.stringify(value);
 
 function settingOf(byKey: ReadonlyMap<string, Entry>): RunSetting {
-  const entries = [...byKey.values()].sort(({ value: a }, { value: b }) =>
-    typeof a === 'number' && typeof b === 'number' ? a - b : String(a) < String(b) ? -1 : 1,
-  );
+  const entries = [...byKey.values()].sort((a, b) => compareValues(a.value, b.value));
   const [{ path, unit, isKind }] = entries;
   const values = [...new Set(entries.map(({ value }) => value))];
   const isLong = values.length > MAX_VALUES;
-  const versions = entries.flatMap(({ value, version }): [string, string][] =>
-    version ? [[`${value}`, version]] : [],
-  );
+  const versions = entries.flatMap(({ value, version, file }): Version[] => {
+    if (!version) return [];
+    return [file ? [`${value}`, version, file] : [`${value}`, version]];
+  });
   return {
     path,
     values: isLong ? [values[0], values[values.length - 1]] : values,
@@ -131,7 +156,9 @@ function entriesOfSpec(spec: SpecContent, hashes: Map<string, string>): readonly
     else if (typeof value === 'string' && (param?.kind === 'file' || isTorchValue(value))) {
       const version = hashes.get(value) ?? shortHash(withoutDetails(value));
       hashes.set(value, version);
-      entries.push({ path, value: fileNameOf(value, owner), key: version, version, isKind: true });
+      const file = filePathOf(value, owner);
+      const name = file ? pathEnd(file) : (owner?.label ?? 'file');
+      entries.push({ path, value: name, key: version, version, file, isKind: true });
     } else if (typeof value === 'number' && Number.isFinite(value)) entries.push({ path, value, unit, isDefault });
     else if (typeof value !== 'object' || (Array.isArray(value) && !value.flat(9).some(isObject)))
       entries.push({ ...textEntry(path, printValue(value, unit), value), isDefault });
@@ -210,9 +237,9 @@ function hashOfBody(body: Body): string {
 }
 
 /** A plan has the contents of a data file, and its path only in the label of the kind that reads it. */
-function fileNameOf(value: string, owner: KindValue | undefined): string {
+function filePathOf(value: string, owner: KindValue | undefined): string | undefined {
   const path = isTorchValue(value) ? decoded(torchFileIn(value).uri) : /"([^"]+)"/.exec(owner?.label ?? '')?.[1];
-  return path?.split('/').findLast(Boolean) ?? owner?.label ?? 'file';
+  return path && pathEnd(path.replace(/^\.\//, ''), MAX_PATH_PARTS);
 }
 
 function printValue(value: unknown, unit = ''): string {
@@ -245,5 +272,5 @@ function searchEntries({ search, axes }: Experiment): Entry[] {
   const { goals, budget } = search;
   const limit = 'runs' in budget ? `${budget.runs} runs` : formatQuantity(budget.seconds, 's');
   const text = [...goals.map(({ direction, label }) => `${direction} ${label}`), limit].join(', ');
-  return [textEntry('search', text, [search, axes.map(({ searched }) => searched ?? null)])];
+  return [textEntry(SEARCH, text, [search, axes.map(({ searched }) => searched ?? null)])];
 }

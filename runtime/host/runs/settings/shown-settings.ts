@@ -1,9 +1,22 @@
 /** Settings as lists of runs show them: with units, and with the versions of bodies and files, such as `heavy v2`. */
-import { formatQuantity } from '../../../base/units/format.ts';
-import { type PastRun, textsOf } from '../past-run.ts';
-import { POINTS, type RunSetting, shortHash } from './setting.ts';
 
-export interface ShownSetting extends Pick<RunSetting, 'unit' | 'between' | 'isKind' | 'isDefault'> {
+import { ROUNDING_TOLERANCE } from '../../../base/numbers/rounding.ts';
+import { formatQuantity } from '../../../base/units/format.ts';
+import { pathEnd } from '../distinct-paths.ts';
+import { type PastRun, textsOf } from '../past-run.ts';
+import { createFileNamer } from './file-folders.ts';
+import {
+  OPERATION,
+  POINTS,
+  type PointSettings,
+  type RunSetting,
+  SEARCH,
+  type SettingValue,
+  shortHash,
+} from './setting.ts';
+
+export interface ShownSetting
+  extends Pick<RunSetting, 'unit' | 'between' | 'isKind' | 'isDefault' | 'isUnused' | 'tried' | 'best'> {
   readonly text: string;
   /** Equal for equal settings. */
   readonly key: string;
@@ -13,6 +26,12 @@ export interface ShownSetting extends Pick<RunSetting, 'unit' | 'between' | 'isK
   readonly isOptional?: true;
   /** For a body or file with several versions: a run with the previous version, or with the second one. */
   readonly otherVersion?: { readonly name: string; readonly run: string };
+  /** The text of each body or file, by its hash. */
+  readonly versionTexts?: Readonly<Record<string, string>>;
+  /** Present if it has several values. */
+  readonly isVaried?: true;
+  /** Present if it shows a folder, because another file has the same name. */
+  readonly hasFolder?: true;
 }
 
 /** By path. */
@@ -28,10 +47,12 @@ type History = Map<string, string>;
 export function shownSettings(runs: readonly PastRun[]): readonly ShownSettings[] {
   const histories = new Map<string, History>();
   const versioned: (() => void)[] = [];
+  const withFolders = createFileNamer(runs);
   const all = runs.map((run) => {
     const shown: Record<string, ShownSetting> = {};
     let keys = '';
-    for (const setting of run.settings?.length ? [...run.settings, ...filesOutsidePlan(run)] : []) {
+    for (const stored of run.settings?.length ? [...run.settings, ...filesOutsidePlan(run)] : []) {
+      const setting = withFolders(stored, run);
       const { path, versions } = setting;
       shown[path] = showPlain(setting);
       // The combinations of values only have versions among runs with the same values. They are the last setting of a plan.
@@ -53,28 +74,43 @@ export function shownSettings(runs: readonly PastRun[]): readonly ShownSettings[
   return all;
 }
 
-const joined = (texts: readonly string[], count: number | undefined): string =>
-  count ? `${texts.join(' … ')} (${count})` : texts.join(', ');
+const EXACT_DIGITS = 1 - Math.round(Math.log10(ROUNDING_TOLERANCE));
+/** Best values that are listed. A search has one for each combination of its varied axes. */
+const MAX_BEST = 3;
+
+/** `1, 2`, `1 … 9 (9)`, or for a search `0.001 … 1.5 (best 0.59)`. */
+function joined(texts: readonly string[], { count, isRange, best = [], unit }: RunSetting): string {
+  const listed = texts.join(count || isRange ? ' … ' : ', ');
+  if (best.length === 0) return count ? `${listed} (${count})` : listed;
+  const found = best.map((value) => printValue(value, unit));
+  return `${listed} (best ${found.length > MAX_BEST ? `${found[0]} … ${found.at(-1)}` : found.join(', ')})`;
+}
 
 function showPlain(setting: RunSetting): ShownSetting {
-  const { path, values, count, between, hash, unit, isKind, isDefault, isUnused } = setting;
-  const texts = values.map((value) => (typeof value === 'number' ? printNumber(value, unit) : value));
+  const { path, values, between, hash, unit, isKind, isDefault, isUnused, tried, best } = setting;
+  const texts = values.map((value) => printValue(value, unit));
   return {
-    text: isUnused ? 'unused' : joined(texts, count),
-    key: hash ?? JSON.stringify(values),
+    text: isUnused ? 'unused' : joined(texts, setting),
+    key: hash ?? JSON.stringify(values.map(rounded)),
     numbers: !isUnused && values.every((value) => typeof value === 'number') ? values : undefined,
     between,
     unit,
     isKind,
     isDefault,
+    isUnused,
+    tried,
+    best,
+    isVaried: values.length > 1 || undefined,
     isOptional: path.startsWith(FILE_PATH) || undefined,
   };
 }
 
 function withVersions(
-  { values, count, versions = [] }: RunSetting,
+  setting: RunSetting,
   historyOf: (name: string) => History | undefined,
-): Pick<ShownSetting, 'text' | 'otherVersion'> {
+): Pick<ShownSetting, 'text' | 'otherVersion' | 'versionTexts' | 'hasFolder'> {
+  const { values, versions = [] } = setting;
+  const versionTexts = Object.fromEntries(versions.map(([name, hash]) => [hash, name]));
   let otherVersion: ShownSetting['otherVersion'];
   const texts = values.map(String).map((name) => {
     const history = [...(historyOf(name) ?? [])];
@@ -82,11 +118,44 @@ function withVersions(
       own === name ? history.findIndex(([known]) => known === hash) : [],
     );
     if (history.length <= 1 || places.length === 0) return name;
-    otherVersion ??= { name, run: history[places[0] === 0 ? 1 : places[0] - 1][1] };
+    for (const place of places) versionTexts[history[place][0]] = `${name} v${place + 1}`;
+    otherVersion ??= { name: pathEnd(name), run: history[places[0] === 0 ? 1 : places[0] - 1][1] };
     return `${name} ${places.map((place) => `v${place + 1}`).join(' and ')}`;
   });
-  return { text: joined(texts, count), otherVersion };
+  const hasFolder = versions.some(([name]) => name.includes('/')) || undefined;
+  return { text: joined(texts, setting), otherVersion, versionTexts, hasFolder };
 }
+
+/** The settings that belong to a whole run. */
+const OF_RUN: ReadonlySet<string> = new Set(['seeds', 'seed', SEARCH, POINTS]);
+
+/** Narrows the settings of a run to one point, if that point's settings are known. */
+export function settingsAtPoint(ofRun: ShownSettings, point: PointSettings): ShownSettings {
+  if (!(OPERATION in point)) return ofRun;
+  const narrowed: Record<string, ShownSetting> = {};
+  for (const [path, shown] of Object.entries(ofRun)) {
+    if (path in point) narrowed[path] = shown.isVaried && !shown.isUnused ? withValue(shown, point[path]) : shown;
+    else if (OF_RUN.has(path) || path.startsWith(FILE_PATH)) narrowed[path] = shown;
+  }
+  return narrowed;
+}
+
+function withValue(
+  { unit, isKind, versionTexts }: ShownSetting,
+  { value, version }: PointSettings[string],
+): ShownSetting {
+  // Bodies with different names can have the same contents.
+  const versioned = version === undefined ? undefined : versionTexts?.[version];
+  const text = versioned?.includes(String(value)) ? versioned : printValue(value, unit);
+  return { text, key: text, unit, isKind, numbers: typeof value === 'number' ? [value] : undefined };
+}
+
+const printValue = (value: SettingValue, unit: string | undefined): string =>
+  typeof value === 'number' ? printNumber(value, unit) : value;
+
+/** `3 * 0.1` and `0.3` are the same setting. */
+const rounded = (value: SettingValue): SettingValue =>
+  typeof value === 'number' && !Number.isInteger(value) ? Number(value.toPrecision(EXACT_DIGITS)) : value;
 
 /** With up to 6 digits, because settings that differ must look different. A cache, because runs share most values. */
 function printNumber(value: number, unit = ''): string {

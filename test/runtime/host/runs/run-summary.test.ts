@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { RunRow } from '../../../../runtime/host/runs/run-rows.ts';
 import { mainMetric } from '../../../../runtime/host/runs/run-summary.ts';
-import { ORDERS } from '../../../../runtime/host/runs/select-rows.ts';
+import { ORDERS } from '../../../../runtime/host/runs/selection/orders.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { runOf } from '../../report/report-of.ts';
 

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { newRun } from '../../../../runtime/host/runs/past-run.ts';
-import { runRows } from '../../../../runtime/host/runs/run-rows.ts';
-import { filterRows, unknownSettings } from '../../../../runtime/host/runs/select-rows.ts';
+import { type RunRow, runRows } from '../../../../runtime/host/runs/run-rows.ts';
+import { NO_POINTS } from '../../../../runtime/host/runs/selection/run-points.ts';
+import { selectRuns } from '../../../../runtime/host/runs/selection/select-runs.ts';
 import { settingColumns, settingsLabel } from '../../../../runtime/host/runs/settings/setting-columns.ts';
 import { settingsOfPlan } from '../../../../runtime/host/runs/settings/settings-of-plan.ts';
 import { expand } from '../../../../runtime/operations/expand.ts';
@@ -27,6 +28,8 @@ async function rowsOf(...texts: string[]) {
   }
   return runRows(runs).toReversed();
 }
+
+const select = (rows: readonly RunRow[], filter: string) => selectRuns(rows, { filter, sort: 'id' }, () => NO_POINTS);
 
 const train = (optimizer: string, lines = '', batch = 16): string =>
   `experiment e {\n train softmaxRegression(digits, batch: ${batch}) with ${optimizer} for 10 steps\n ${lines}\n}\n`;
@@ -112,8 +115,8 @@ describe('the settings of runs', () => {
     );
     assert.equal(settingsLabel(rows[2].settings, columns), 'adam, lr 0.1, batch 32');
     const found = (filter: string): string =>
-      filterRows(rows, filter)
-        .map(({ id }) => id)
+      select(rows, filter)
+        .rows.map(({ id }) => id)
         .join();
     assert.deepEqual(['adam', 'momentum', 'Adam lr=0.1', 'lr < 0.1', 'optimizer=adam batch>=32', 'r0'].map(found), [
       'r1,r2,r3',
@@ -147,8 +150,8 @@ describe('the settings of runs', () => {
       'optimizer!=lion': 'r2',
     };
     for (const [filter, ids] of Object.entries(expected))
-      assert.equal(String(filterRows(rows, filter).map(({ id }) => id)), ids, filter);
-    assert.deepEqual(unknownSettings(rows, 'adam lr>1 rate = 2'), ['rate']);
+      assert.equal(String(select(rows, filter).rows.map(({ id }) => id)), ids, filter);
+    assert.deepEqual(select(rows, 'adam lr>1 rate = 2').unknown, ['rate']);
   });
 
   it('number the versions of a body by their first run', async () => {
