@@ -41,7 +41,7 @@ export function listRuns(
   const { sort, filter, format, reverse: isReversed } = options;
   if (format !== 'table' && format !== 'json')
     throw new UsageError(`expected the format table or json for the list of runs, found ${format}`);
-  const all = runRows(describedRuns(store));
+  const all = runRows(describedRuns(store), { needsEdits: filter !== undefined });
   const metrics =
     options.metrics
       ?.split(/[\s,]+/)

@@ -92,7 +92,7 @@ describe('the list of stored runs', () => {
       const fixed = await run(bowl('sgd(0.5)'));
       const stopped = await run(bowl('sgd(0.25)', '', 'until loss < 0.1 within 50 steps'));
       const net = await run(
-        'experiment net { train network(dense(64, 10), data: digits, batch: 4) with sgd(0.1) for 9 steps }',
+        'experiment net { train network(dense(49, 10), data: digits, batch: 4) with sgd(0.1) for 9 steps }',
       );
       assert.deepEqual(idsOf(await list('--filter', 'steps<5')), [fixed.id]);
       assert.deepEqual(idsOf(await list('--filter', 'metrics.steps<5')), [stopped.id, fixed.id]);

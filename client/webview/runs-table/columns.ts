@@ -103,7 +103,7 @@ function mainColumns(rows: readonly RunRow[], requested: readonly string[]): rea
     text: [names.length > 1 && row.metric?.name, metricEnds(row)[0]].filter(Boolean).join(' '),
   }));
   const worst = column('worst', 'worst', 'result', (row) => ({ text: metricEnds(row).at(-1) ?? '' }));
-  return names.every((name) => requested.includes(name)) ? [] : hasRanges ? [best, worst] : [best];
+  return names.length === 0 || names.some((name) => requested.includes(name)) ? [] : hasRanges ? [best, worst] : [best];
 }
 
 function settingCell({ id, settings }: RunRow, path: string): TableCell {

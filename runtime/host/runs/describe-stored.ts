@@ -1,9 +1,9 @@
 /** Derives from the records of a run what earlier versions have not stored with it: its settings, trials and outcomes. */
 
 import { PLAN_VERSION } from '../../api/plan.ts';
-import type { HeaderRecord } from '../../api/run.ts';
+import type { HeaderRecord, RunRecord } from '../../api/run.ts';
 import { decodeRecords } from '../../base/records/decode.ts';
-import { headerIn } from '../../base/records/scan.ts';
+import { completeLines, headerIn, scanLines } from '../../base/records/scan.ts';
 import { createReport } from '../../report/create-report.ts';
 import { experimentOf } from '../records/read-results.ts';
 import { orProblem } from '../records/report-answer.ts';
@@ -14,17 +14,22 @@ import { settingsOfRun } from './settings/settings-of-run.ts';
 export type StoredDescription = Partial<RunSummary> & Required<Pick<PastRun, 'settings'>>;
 
 /**
- * From the line of the header, and for a search from all `records`. The header is not validated, which would take longer
- * than the rest; an invalid one has no settings.
+ * From the line of the header, and for a search from all `records`. They are not validated, which would take longer
+ * than the rest; invalid ones give no settings.
  */
 export function storedSettings(line: string, records: () => string): StoredDescription['settings'] {
   const settings = orProblem(() => {
     const { plan, seed } = JSON.parse(line) as HeaderRecord;
-    const trials = plan?.experiments[0].search && decodeRecords(records().slice(line.length));
+    const trials = plan?.experiments[0].search && resultsIn(records());
     return plan?.version === PLAN_VERSION ? settingsOfRun(plan.experiments[0], seed, trials) : [];
   });
   return 'problem' in settings ? [] : settings;
 }
+
+const resultsIn = (records: string): RunRecord[] =>
+  [...scanLines(completeLines(records))]
+    .filter(([{ type }]) => type === 'summary' || type === 'failure')
+    .map(([, line]) => JSON.parse(line));
 
 export function describeStored(records: string): StoredDescription {
   const header = headerIn(records);

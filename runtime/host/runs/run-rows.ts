@@ -35,8 +35,8 @@ export type Verdict = 'passed' | 'open' | 'failed';
 export const groupOf = ({ experiment, source }: Pick<PastRun, 'experiment' | 'source'>): string =>
   `${experiment} ${decoded(source)}`;
 
-/** `runs` are sorted, latest first. */
-export function runRows(runs: readonly PastRun[]): readonly RunRow[] {
+/** `runs` are sorted, latest first. Only filters need `edits`, for which all texts are compared. */
+export function runRows(runs: readonly PastRun[], { needsEdits = true } = {}): readonly RunRow[] {
   const inOrder = runs.toReversed();
   const allSettings = shownSettings(inOrder);
   const fileLabels = distinctPaths(runs.map(({ source }) => source));
@@ -56,7 +56,7 @@ export function runRows(runs: readonly PastRun[]): readonly RunRow[] {
       group: key,
       fileLabel: fileLabels.get(run.source) ?? file,
       changes: repetitionOf(run) ?? (before ? describeChanges(before, described) : ''),
-      edits: runBefore && !run.repeats && !run.isReal ? editedNames(runBefore, run) : [],
+      edits: needsEdits && runBefore && !run.repeats && !run.isReal ? editedNames(runBefore, run) : [],
       outcome: outcomeOf(run),
       verdict: verdictOf(run),
       problem: run.problem ?? undefined,

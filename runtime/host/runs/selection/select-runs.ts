@@ -38,6 +38,8 @@ export interface Selection {
 interface ResolvedQuery {
   readonly filter: Filter;
   readonly sort: SortKey;
+  /** The names of the metrics that it needs. */
+  readonly requested: readonly string[];
   readonly isReversed: boolean;
 }
 
@@ -46,12 +48,12 @@ export function selectRuns(all: readonly RunRow[], query: RunQuery, pointsOf: (r
   const filter = parseFilter(query.filter ?? '', all);
   const candidates = all.filter((row) => mayMatch(row, filter));
   const sort = sortKeyOf(query.sort ?? 'started', filter, candidates, all);
-  const resolved = { filter, sort, isReversed: query.isReversed ?? false };
   const requested = [
     ...(query.metrics ?? []).map(withoutPrefix),
     ...filter.ofMetrics.map(({ name }) => name),
     ...(sort.kind === 'metric' ? [sort.name] : []),
   ];
+  const resolved = { filter, sort, requested, isReversed: query.isReversed ?? false };
   const read = new Map<RunRow, RunPoints>();
 
   function readOnce(row: RunRow): RunPoints {
@@ -104,7 +106,8 @@ function sortKeyOf(name: string, filter: Filter, listed: readonly RunRow[], all:
 
 /** `undefined` if the run does not match. Showing or sorting by a metric hides no run. */
 function representative(row: RunRow, run: RunPoints, query: ResolvedQuery): SelectedRow | undefined {
-  const matching = run.points.map((point) => rowAtPoint(row, point, run)).filter((one) => matches(one, query.filter));
+  const points = query.requested.some((name) => metricNamed(run, name)) ? run.points : [];
+  const matching = points.map((point) => rowAtPoint(row, point, run)).filter((one) => matches(one, query.filter));
   if (matching.length === 0) {
     const whole = { ...row, metrics: run.metrics };
     return matches(whole, query.filter) ? whole : undefined;

@@ -25,7 +25,7 @@ export function shortName(path: string): string {
   return VAGUE.test(name) && name !== path ? `${shortName(parentOf(path))}.${name}` : name;
 }
 
-/** Runs whose settings are unknown are ignored. An argument follows its kind. `isRequired` adds settings that do not differ. */
+/** Runs whose settings are unknown are ignored. An argument follows its kind. `isRequired` appends settings that do not differ. */
 export function settingColumns(
   all: readonly Described[],
   isRequired?: (path: string) => boolean,
@@ -33,13 +33,14 @@ export function settingColumns(
   const runs = all.filter(({ settings }) => OPERATION in settings);
   const paths = new Set<string>();
   for (const { settings } of runs) for (const path in settings) paths.add(path);
-  const differing = [...paths].filter((path) => path !== POINTS && (differs(path, runs) || isRequired?.(path)));
+  const differing = [...paths].filter((path) => path !== POINTS && differs(path, runs));
   const shown = differing.filter((path) => !isImplied(path, differing, runs));
   const tops = [...new Set([...paths].map(topOf))];
   // The method is what readers look for first.
   const rankOf = (path: string): number => (topOf(path) === 'optimizer' ? 0.5 : tops.indexOf(topOf(path)));
   shown.sort((a, b) => rankOf(a) - rankOf(b));
   if (needsPoints(differing, runs)) shown.push(POINTS);
+  if (isRequired) shown.push(...[...paths].filter((path) => !shown.includes(path) && isRequired(path)));
   const names = shown.map(shortName);
   return shown.map((path, i) => ({
     path,
