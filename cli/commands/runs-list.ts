@@ -141,7 +141,11 @@ function describedRuns(store: ProjectStore): readonly PastRun[] {
     }
     const start = readPart(file, 0, Math.min(size, HEADER_BYTES));
     const [header] = (start.includes('\n') ? start : readPart(file, 0, size)).split('\n', 1);
-    const settings = storedSettings(header, () => (size <= HEADER_BYTES ? start : readPart(file, 0, size)));
+    const settings = storedSettings(
+      header,
+      () => (size <= HEADER_BYTES ? start : readPart(file, 0, size)),
+      run.settings,
+    );
     return settings.length > 0 ? { ...run, settings } : run;
   });
 }

@@ -17,11 +17,15 @@ export type StoredDescription = Partial<RunSummary> & Required<Pick<PastRun, 'se
  * From the line of the header, and for a search from all `records`. They are not validated, which would take longer
  * than the rest; invalid ones give no settings.
  */
-export function storedSettings(line: string, records: () => string): StoredDescription['settings'] {
+export function storedSettings(
+  line: string,
+  records: () => string,
+  planned?: PastRun['settings'],
+): StoredDescription['settings'] {
   const settings = orProblem(() => {
     const { plan, seed } = JSON.parse(line) as HeaderRecord;
     const trials = plan?.experiments[0].search && resultsIn(records());
-    return plan?.version === PLAN_VERSION ? settingsOfRun(plan.experiments[0], seed, trials) : [];
+    return plan?.version === PLAN_VERSION ? settingsOfRun(plan.experiments[0], seed, trials, planned) : [];
   });
   return 'problem' in settings ? [] : settings;
 }

@@ -17,13 +17,13 @@ type SettingsAt = (axes: Axes) => PointSettings;
 /** Combinations of the other axes at which a range is evaluated. */
 const MAX_EXAMPLES = 100;
 
-/** `records` are absent before the run has ended. */
+/** `records` are absent before the run has ended. `planned` are the settings from its start. */
 export function settingsOfRun(
   experiment: Experiment,
   seed = experiment.seed,
   records?: readonly RunRecord[],
+  planned = settingsOfPlan(experiment, seed),
 ): readonly RunSetting[] {
-  const planned = settingsOfPlan(experiment, seed);
   if (!experiment.search || planned.length === 0) return planned;
   const settingsAt = createSettingsAt(experiment);
   const ranges = rangesOf(experiment, settingsAt);
