@@ -61,6 +61,12 @@ describe('the table of runs', () => {
   };
   const confirm = (name: string) => page.locator('.monaco-dialog-box').getByRole('button', { name }).click();
 
+  async function toggleMetric(name: string): Promise<void> {
+    await press('Metrics…');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: name }).click();
+    await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+  }
+
   async function start(text: string): Promise<string> {
     const before = store.list()[0]?.id;
     await workbench.focusTab(FILE);
@@ -158,9 +164,7 @@ describe('the table of runs', () => {
     const losses = store.list().map(({ metric }) => metric!.best);
     await table.getByLabel('Filter').fill(`loss<${losses.sort((a, b) => a - b)[5]}`);
     await hasRows(5);
-    await press('Metrics…');
-    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'testAccuracy' }).click();
-    await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+    await toggleMetric('testAccuracy');
     await sortBy('testAccuracy');
     const accuracies = (await rows().locator('td:nth-child(3)').allTextContents()).map(Number.parseFloat);
     assert.deepEqual(
@@ -168,6 +172,8 @@ describe('the table of runs', () => {
       accuracies.toSorted((a, b) => b - a),
     );
     assert.ok(accuracies[0] > accuracies[4]);
+    await toggleMetric('testAccuracy');
+    await table.getByRole('button', { name: 'testAccuracy' }).waitFor({ state: 'detached' });
     await table.getByLabel('Filter').fill('');
     await sortBy('loss');
     await hasRows(12);
