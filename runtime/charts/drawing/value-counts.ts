@@ -16,6 +16,9 @@ export interface ValueCounts {
 /** A grid has the sums of its plots. */
 export function valueCounts(model: ChartModel): ValueCounts {
   if (model.kind === 'heatmap') return countColours(allCells(model).flat(), model.value);
+  // Spares most charts a second layout of their axes.
+  const mayCount = (point: ChartPoint): boolean => point.y <= 0 || (model.x.scale === 'log' && Number(point.x) <= 0);
+  if (!model.contours && !model.series.some(({ points }) => points.some(mayCount))) return countColours([], model.y);
   const plots = facetsOf(model).map(withinLimits).map(countPlot);
   const sum = (count: (plot: ValueCounts) => number): number => plots.reduce((n, plot) => n + count(plot), 0);
   const zerosOn = (axis: keyof ValueCounts['nZeros']): number => sum(({ nZeros }) => nZeros[axis]);
