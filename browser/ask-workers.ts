@@ -1,4 +1,5 @@
 /** Client side of the workers that read run output and analyse single points. */
+import type { ExplanationProgress } from '../runtime/api/explanation.ts';
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { Judging } from '../runtime/host/records/judge.ts';
 import type { StoredResult } from '../runtime/host/records/read-results.ts';
@@ -74,8 +75,9 @@ export function askOfPoint(
   experiment: Experiment,
   question: PointQuestion,
   signal?: AbortSignal,
+  onProgress?: (progress: ExplanationProgress) => void,
 ): Promise<PointAnswer> {
-  return answerOf<PointAnswer>(startWorker, { task: 'point', experiment, question }, signal);
+  return answerOf<PointAnswer>(startWorker, { task: 'point', experiment, question }, signal, onProgress);
 }
 
 /** Starts a worker for one answer. */
@@ -83,11 +85,13 @@ function answerOf<T extends object>(
   startWorker: StartWorker,
   task: Task,
   signal?: AbortSignal,
+  onProgress?: (progress: ExplanationProgress) => void,
 ): Promise<T | { readonly problem: string }> {
   const worker = startWorker();
   return new Promise<T | { readonly problem: string }>((resolve) => {
     signal?.addEventListener('abort', () => resolve({ problem: 'It was cancelled.' }));
-    worker.onmessage = ({ data }: MessageEvent<T>) => resolve(data);
+    worker.onmessage = ({ data }: MessageEvent<T | { readonly progress: ExplanationProgress }>) =>
+      'progress' in data ? onProgress?.(data.progress) : resolve(data);
     worker.onerror = ({ message }) => resolve({ problem: message || 'the worker has ended' });
     worker.postMessage(task);
   }).finally(() => worker.terminate());

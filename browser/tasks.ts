@@ -38,7 +38,7 @@ export type Task =
   | { readonly task: 'describe' }
   /** Reads the metrics of stored runs: their records in, `RunPoints` out. */
   | { readonly task: 'storedPoints' }
-  /** Answers once with `PointAnswer`. */
+  /** Answers once with `PointAnswer`, after any `progress` of an explanation. */
   | { readonly task: 'point'; readonly experiment: Experiment; readonly question: PointQuestion };
 
 /** `text` is the JSON or file content of `pointAnswer`. */

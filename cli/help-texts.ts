@@ -118,6 +118,16 @@ Exits with 1 if the file has an error.
 Examples:
   $ syncline plan examples/multitree.syncline | jq '.plan.experiments[].name'`;
 
+const EXPLAIN = `
+Repeats the run with the same schedule and routes, and with one change at a time: some cables twice as fast, some latencies
+half as long, or without another cost. It names the smallest set of cables that gives much of the gain. A point takes at most
+twelve simulations. Without --point, an experiment with more than two points lists them.
+
+Examples:
+  $ syncline explain examples/bottleneck.syncline race --point 0
+  $ syncline explain examples/bottleneck.syncline race --point 0 --point 1
+  $ syncline explain examples/bottleneck.syncline idle --format json`;
+
 const SCHEDULE = `
 Steps, ranks and chunks are numbered from 0. A transfer reduces or copies one or more chunks. The schedule is
 verified to be correct. A tree shows the route of chunks to the root and back; chunks with the same tree share a drawing.
@@ -300,6 +310,7 @@ export const HELP = {
   report: REPORT,
   test: TEST,
   plan: PLAN,
+  explain: EXPLAIN,
   schedule: SCHEDULE,
   planTraining: PLAN_TRAINING,
   import: IMPORT,

@@ -19,6 +19,7 @@ import { check } from './commands/check.ts';
 import { dap } from './commands/dap.ts';
 import { describe } from './commands/describe.ts';
 import { diagnose } from './commands/diagnose.ts';
+import { explain } from './commands/explain.ts';
 import { exportToPyTorch } from './commands/export.ts';
 import { exportToLatex } from './commands/export-latex.ts';
 import { importFiles } from './commands/import.ts';
@@ -225,6 +226,22 @@ function addQueryCommands(program: Command, host: CommandHost): void {
     .addArgument(fileArgument())
     .addHelpText('after', HELP.plan)
     .action(async (file) => done(await plan(file, host.environment)));
+
+  program
+    .command('explain')
+    .description('find what limits a collective, or why one of two points is slower')
+    .addArgument(fileArgument())
+    .argument('[EXPERIMENT]', 'experiment to explain; needed if the file has several with a collective')
+    .addOption(
+      new Option('--point <N>', 'point of a sweep, numbered from 0; repeat it to compare two').argParser(
+        (text, earlier: readonly number[] = []) => [...earlier, parseIndex(text)],
+      ),
+    )
+    .addOption(settingOption())
+    .addOption(seedOption())
+    .addOption(choice('--format <FORMAT>', 'output format', ['text', 'json']))
+    .addHelpText('after', HELP.explain)
+    .action(async (file, experiment, options) => done(await explain(file, experiment, options, host.environment)));
 
   program
     .command('schedule')
@@ -500,6 +517,7 @@ const USES_KINDS = new Set([
   'report',
   'test',
   'plan',
+  'explain',
   'schedule',
   'plan-training',
   'import',

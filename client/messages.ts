@@ -2,7 +2,9 @@
  * Messages between the extension and the results panel. Types only, so that the bundle of the panel does not contain
  * the validator; `read-panel-message.ts` validates messages of the panel.
  */
+
 import type { ChartChoice } from '../runtime/api/chart.ts';
+import type { ExplanationProgress, SourceLine } from '../runtime/api/explanation.ts';
 import type { PointDetails, Replay } from '../runtime/api/point-details.ts';
 import type { ChartModel, ExperimentReport } from '../runtime/api/report.ts';
 import type { AxisValue } from '../runtime/api/run.ts';
@@ -105,6 +107,7 @@ export type ToPanel =
   | { readonly type: 'change'; readonly difference: Difference; readonly isPart?: true }
   /** The analysis of a point, with the number of its request. */
   | { readonly type: 'details'; readonly nth: number; readonly details: PointDetails }
+  | { readonly type: 'pointProgress'; readonly nth: number; readonly progress: ExplanationProgress }
   /** Opens a point with charts that the page has not asked for. */
   | {
       readonly type: 'openPoint';
@@ -140,6 +143,8 @@ export type FromPanel =
   | { readonly type: 'compareFile' }
   /** Show a line of the source, counted from 1. */
   | { readonly type: 'reveal'; readonly line: number }
+  /** Show a `link` statement of the run with these axis values. */
+  | ({ readonly type: 'revealLink'; readonly axes: Readonly<Record<string, AxisValue | null>> } & SourceLine)
   /** Show the line at which a plugin has failed. */
   | { readonly type: 'openPlugin'; readonly path: string; readonly line: number }
   | { readonly type: 'saveChart'; readonly chart: number }
@@ -154,6 +159,8 @@ export type FromPanel =
       readonly nth: number;
       readonly axes: Readonly<Record<string, AxisValue | null>>;
       readonly replay?: Replay;
+      /** Asks for the explanation of a collective instead of its timeline. */
+      readonly explains?: true;
     }
   /** Draw a chart with other options; the answer is `chart`, with the same number. */
   | {

@@ -11,6 +11,7 @@ import { torchFileIn, torchValueIn } from '../runtime/api/torch.ts';
 import { storeOfSettings } from '../runtime/host/cache/cache-folder.ts';
 import { projectKey, resumable } from '../runtime/host/cache/resumable.ts';
 import type { StoreRequest } from '../runtime/host/cache/store-request.ts';
+import { askPointProcess } from '../runtime/host/process/ask-point-process.ts';
 import type { RunRequest } from '../runtime/host/process/run-request.ts';
 import { streamRun } from '../runtime/host/process/stream-run.ts';
 import { withPythonSources } from '../runtime/host/runs/python-sources.ts';
@@ -19,7 +20,6 @@ import execArgv from '../server/engine-flags.json' with { type: 'json' };
 import { baseName } from './base-name.ts';
 import { createProjectRuns } from './history/project-runs.ts';
 import { LANGUAGE } from './language-client.ts';
-import { askPointProcess } from './panel/point-process.ts';
 import type { PlannedRun, Platform, Recording } from './platform.ts';
 import { newPlugin } from './plugins/new-plugin.ts';
 import { createPythonSelection, hostOfRun } from './python.ts';
@@ -123,9 +123,9 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
     startRedrawing: () => startRedrawing(bundle('report-thread')),
     startReadingPoints: () => startReadingPoints(bundle('report-thread')),
     startDescribing: () => startDescribing(bundle('report-thread')),
-    askOfPoint: (planned, question, token) =>
+    askOfPoint: (planned, question, signal, onProgress) =>
       withPython({ ...planned, isStored: true }, (request) =>
-        askPointProcess(bundle('point-details'), { ...request, question }, onOutput, token),
+        askPointProcess(bundle('point-details'), { ...request, question }, { onOutput, onProgress, signal }),
       ).catch(({ message }: Error) => ({ problem: message })),
   };
 }

@@ -5,9 +5,10 @@
 
 import type * as vscode from 'vscode';
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient';
+import type { ExplanationProgress } from '../runtime/api/explanation.ts';
 import type { BodyPlaces, ExperimentPlan } from '../runtime/api/plan.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
-import type { PointQuestion } from '../runtime/api/point-details.ts';
+import type { PointAnswer, PointQuestion } from '../runtime/api/point-details.ts';
 import type { ChartModel, Underway } from '../runtime/api/report.ts';
 import type { OnStop } from '../runtime/api/unfinished.ts';
 import type { Resumable } from '../runtime/host/cache/store-request.ts';
@@ -57,7 +58,12 @@ export interface Platform {
   startDescribing(): Asked<string, StoredDescription>;
   /** Starts a thread that finds the points and their metrics in the records of runs. */
   startReadingPoints(): Asked<string, RunPoints>;
-  askOfPoint(request: PlannedRun, question: PointQuestion, token?: vscode.CancellationToken): Promise<PointAnswer>;
+  askOfPoint(
+    request: PlannedRun,
+    question: PointQuestion,
+    signal: AbortSignal,
+    onProgress?: (progress: ExplanationProgress) => void,
+  ): Promise<PointAnswer>;
   /** The process of the debugger. Absent in browsers. */
   readonly debugAdapter?: () => vscode.DebugAdapterExecutable;
   /** Asks for a template and a name, and creates a plugin. Absent where plugins cannot be loaded. */
@@ -121,5 +127,3 @@ export interface PlannedRun {
   /** Where the statements of its bodies are in the text that was run. */
   readonly bodies?: readonly BodyPlaces[];
 }
-
-export type PointAnswer = { readonly bytes: Uint8Array } | { readonly problem: string };

@@ -34,6 +34,7 @@ import { registerPointDetails } from './panel/point-details.ts';
 import { recordsOf } from './panel/records-of.ts';
 import { restorePanels } from './panel/restore-panels.ts';
 import type { Drawn } from './panel/results-panel.ts';
+import { revealLink } from './panel/reveal-link.ts';
 import { revealPlace } from './panel/reveal-place.ts';
 import type { Platform } from './platform.ts';
 import { createPluginSources } from './plugins/plugin-sources.ts';
@@ -83,7 +84,7 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
     language: client,
     claims,
     statusBar,
-    onRequest: (results, request) => onRequest(client, runs.history, results, request),
+    onRequest: (results, request) => onRequest(client, runs, results, request),
   });
   const ask = createAskOfPoint(runs, client, platform);
   const serializer = restorePanels(runs, platform);
@@ -149,12 +150,7 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
 }
 
 /** Calls the command for an action in the panel. */
-function onRequest(
-  client: SynclineLanguage,
-  history: RunController['history'],
-  results: Results,
-  request: ResultsRequest,
-): void {
+function onRequest(client: SynclineLanguage, runs: RunController, results: Results, request: ResultsRequest): void {
   const { uri, experiment, source, view, compared } = results;
   const call = (command: string, ...args: unknown[]) =>
     void vscode.commands.executeCommand(command, uri, experiment, ...args);
@@ -164,12 +160,13 @@ function onRequest(
   else if (request.type === 'savePoint') call('syncline.savePoint', { axes: request.axes, format: request.format });
   else if (request.type === 'debugPoint')
     void vscode.commands.executeCommand(DEBUG_COMMAND, source ?? uri, experiment, request.axes);
+  else if (request.type === 'revealLink') void revealLink(runs, results, request);
   else if (request.type === 'openPlugin') void revealPlace(request, { uri, source, view });
   else if (request.type === 'writeChart' && compared)
     void vscode.window.showInformationMessage('Open one of the compared runs to write its chart into the file.');
   else if (request.type === 'writeChart') {
     const written = writtenChoice(view().report, request.chart, request.choice);
-    void recordsOf(results, history).then((records) =>
+    void recordsOf(results, runs.history).then((records) =>
       writeChoice(client, source ?? uri, experiment, withoutNeedlessTrace(written, records)),
     );
   } else if (request.type === 'writeBest') {

@@ -34,9 +34,30 @@ export function showProgress(
   noteOf: (record: RunRecord) => string = () => '',
   describe: DescribeRun = () => '',
 ): Progress {
-  return stderr.isTTY && process.env.TERM !== 'dumb' && !('CI' in process.env)
+  return isInteractive(stderr)
     ? barProgress(experiment, stderr, noteOf, describe)
     : plainProgress(experiment, stderr, describe);
+}
+
+const isInteractive = ({ isTTY }: Output): boolean =>
+  isTTY === true && process.env.TERM !== 'dumb' && !('CI' in process.env);
+
+/** Progress of work without records: a spinner with the latest text, or that text now and then in a log. */
+export function showStatus(stderr: Output): { show(text: string): void; end(): void } {
+  const spinner = isInteractive(stderr)
+    ? yoctoSpinner({ stream: stderr as Writable, handleSignals: false })
+    : undefined;
+  let loggedAt = performance.now();
+  return {
+    show(text) {
+      if (spinner) spinner.start(text);
+      else if (performance.now() - loggedAt >= FIRST_LOG_INTERVAL) {
+        loggedAt = performance.now();
+        stderr.write(`${text}\n`);
+      }
+    },
+    end: () => void spinner?.stop(),
+  };
 }
 
 /** The number of runs in this process. */

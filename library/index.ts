@@ -6,6 +6,7 @@
 import { PassThrough } from 'node:stream';
 import { chooseExperiments } from '../driver/choose-experiments.ts';
 import { type Environment, UsageError } from '../driver/environment.ts';
+import { explainPoints } from '../driver/explain-points.ts';
 import { exportedReport } from '../driver/export-results.ts';
 import { formatIssues, issuesAsJson } from '../driver/format-issues.ts';
 import { type LoadedFile, loadFile } from '../driver/load-file.ts';
@@ -16,6 +17,7 @@ import { withPlugins } from '../driver/with-plugins.ts';
 import { withoutUnusableModels } from '../driver/with-torch.ts';
 import { withTriedFixes } from '../driver/with-tried-fixes.ts';
 import type { Setting } from '../language/override.ts';
+import type { ExplainedPoints } from '../runtime/api/explanation.ts';
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { RunRecord } from '../runtime/api/run.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
@@ -25,13 +27,25 @@ import { SEED, showsSeed } from '../runtime/report/rows.ts';
 import { shownMetrics } from '../runtime/report/visible-metrics.ts';
 import { borrowRunner, inSession, onOutput } from './session.ts';
 import { tracesOf } from './traces-of.ts';
-import type { Chart, CheckOptions, FinishedRun, FoundIssue, Report, Row, RunOptions, Source } from './types.ts';
+import type {
+  Chart,
+  CheckOptions,
+  ExplainOptions,
+  FinishedRun,
+  FoundIssue,
+  Report,
+  Row,
+  RunOptions,
+  Source,
+} from './types.ts';
 import { rowsWithWeights } from './with-weights.ts';
 
+export type { ExplainedPoint, ExplainedPoints } from '../runtime/api/explanation.ts';
 export { formatQuantity } from '../runtime/base/units/format.ts';
 export type {
   Chart,
   CheckOptions,
+  ExplainOptions,
   FinishedRun,
   FoundIssue,
   Report,
@@ -96,6 +110,30 @@ export async function* sweep<R extends Row = Row>(
     left.abort();
     await ended;
   }
+}
+
+/**
+ * Finds what limits one or two points of a collective, by repeating each run with one change at a time.
+ * @throws SynclineError as `run` does, and if a point fails or does not exist.
+ */
+export async function explain(source: Source, options: ExplainOptions = {}): Promise<ExplainedPoints> {
+  const { experiment, point = [], seed, onProgress, signal = new AbortController().signal } = options;
+  const points = [point].flat();
+  signal.throwIfAborted();
+  expectWhole('seed', seed, 0);
+  for (const index of points) expectWhole('point', index, 0);
+  return opened(source, options, signal, experiment, async (loaded, environment) => {
+    const { planned, file } = loaded;
+    if (!planned) throw new SynclineError(formatIssues(loaded, false).trim(), issuesAsJson(loaded));
+    const explained = await explainPoints(
+      planned,
+      { file, experiment, points, seed, onOutput, onProgress },
+      environment,
+    );
+    signal.throwIfAborted();
+    if ('problem' in explained) throw new SynclineError(explained.problem);
+    return explained;
+  });
 }
 
 /** Draws a chart of `Report.charts` as an SVG file with a title and a white background. */

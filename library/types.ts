@@ -1,4 +1,5 @@
-/** Types of the arguments and results of `check`, `run` and `sweep`. Their declarations only need `runtime/api`. */
+/** Types of the arguments and results of the library's functions. Their declarations only need `runtime/api`. */
+import type { ExplanationProgress } from '../runtime/api/explanation.ts';
 import type { Severity } from '../runtime/api/issue.ts';
 import type { Cell, ChartModel, ExperimentReport } from '../runtime/api/report.ts';
 import type { AxisValue } from '../runtime/api/run.ts';
@@ -36,6 +37,15 @@ export interface RunOptions extends CheckOptions {
   readonly traces?: boolean;
   /** Cancels the runs. The call then rejects with the reason of the signal. */
   readonly signal?: AbortSignal;
+}
+
+export interface ExplainOptions extends CheckOptions, Pick<RunOptions, 'seed' | 'signal'> {
+  /** Needed if the file has several experiments with a collective. */
+  readonly experiment?: string;
+  /** The index of a point in the sweep, from 0, or two to compare. Needed for more than two points. */
+  readonly point?: number | readonly number[];
+  /** Called before each simulation of a point, and after the last one. */
+  onProgress?(progress: ExplanationProgress & { readonly point: number }): void;
 }
 
 /** An issue in the format of `syncline check --format json`. Lines and columns count from 1. */

@@ -11,7 +11,12 @@ import { createViewSender, type ViewSender } from '../client/panel/view-sender.t
 import { type RunSession, startRunSession } from '../client/runs/run-session.ts';
 import { throttle } from '../client/throttle.ts';
 import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
-import { linesOfBodies, type PointDetails, type PointQuestion } from '../runtime/api/point-details.ts';
+import {
+  linesOfBodies,
+  linesOfTopologies,
+  type PointDetails,
+  type PointQuestion,
+} from '../runtime/api/point-details.ts';
 import type { ClaimResult } from '../runtime/api/report.ts';
 import {
   foundValuesOf,
@@ -56,6 +61,7 @@ interface Current {
   readonly experiment: Experiment;
   readonly session: RunSession;
   readonly lines: PointQuestion['lines'];
+  readonly topologyLines: PointQuestion['topologyLines'];
   readonly id: string;
   /** Whether it follows an edit. */
   readonly isLive: boolean;
@@ -113,6 +119,7 @@ export function createResults({
     else if (message.type === 'stopPoint') session.stopPoint(message.axes);
     else if (message.type === 'run') onRunAgain(name);
     else if (message.type === 'reveal' && editor.file() === file) onReveal(message.line);
+    else if (message.type === 'revealLink' && !message.file && editor.text() === text) onReveal(message.line);
     else if (message.type === 'compareFile') {
       void import('./difference.ts').then(({ showDifference }) => showDifference(text, editor.text()));
     } else if (message.type === 'details') {
@@ -142,8 +149,8 @@ export function createResults({
   }
 
   async function detailsOf(
-    { session, experiment, records, lines }: Current,
-    { axes, replay }: PointQuestion,
+    { session, experiment, records, lines, topologyLines }: Current,
+    { nth, axes, replay, explains }: Extract<FromPanel, { type: 'details' }>,
   ): Promise<PointDetails> {
     replaying?.abort();
     replaying = new AbortController();
@@ -152,8 +159,9 @@ export function createResults({
     const given = await askOfPoint(
       startWorker,
       experiment,
-      { axes, lines, replay: replay ?? 'ifQuick' },
+      { axes, lines, topologyLines, explains: explains && 'withNetwork', replay: replay ?? 'ifQuick' },
       replaying.signal,
+      (progress) => frame.post({ type: 'pointProgress', nth, progress }),
     );
     return 'problem' in given ? { kind: 'problem', message: given.problem } : JSON.parse(given.text);
   }
@@ -237,6 +245,7 @@ export function createResults({
         session,
         records: reader.records,
         lines,
+        topologyLines: linesOfTopologies(places.bodies),
         isLive,
         isQuick: false,
       };

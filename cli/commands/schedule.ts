@@ -19,7 +19,7 @@ import { EXECUTION_RULES } from '../../runtime/collectives/schedule/execution-ru
 import { lostPaths } from '../../runtime/collectives/schedule/lost-paths.ts';
 import { traceEvents } from '../../runtime/engines/chrome-trace.ts';
 import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
-import { fabricOf, hasLayers } from '../../runtime/networks/routing/fabric-of.ts';
+import { fabricOf, hasLayers, switchNames } from '../../runtime/networks/routing/fabric-of.ts';
 import { byLinksOf } from '../../runtime/operations/collective/network-forms.ts';
 import { pointFile } from '../../runtime/operations/collective/point-file.ts';
 import { pointMessages } from '../../runtime/operations/collective/point-messages.ts';
@@ -80,6 +80,7 @@ export async function schedule(
           algorithm: spec.algorithm.label,
           network,
           schedule: built,
+          switchNames: switchNames(topology),
           size: spec.size * (built.bufferFactor ?? 1),
         },
         format,

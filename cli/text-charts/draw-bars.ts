@@ -52,7 +52,7 @@ export function drawBars(model: SeriesChartModel, width: number, paint: Paint): 
   return [isSingle ? `${axisTitle(y)} by ${axisTitle(x)}` : axisTitle(y), ...lines];
 }
 
-function bar(length: number): string {
+export function bar(length: number): string {
   const eighths = Math.max(1, Math.round(length * 8));
   return '█'.repeat(eighths >> 3) + EIGHTHS[eighths & 7];
 }

@@ -43,11 +43,8 @@ export function createBrowserPlatform(startWorker: () => Worker): Platform {
     startRedrawing: () => askWorker(startWorker, { task: 'redraw' }),
     startReadingPoints: () => askWorker(startWorker, { task: 'storedPoints' }),
     startDescribing: () => askWorker(startWorker, { task: 'describe' }),
-    async askOfPoint(request, question, token) {
-      const abort = new AbortController();
-      const cancelled = token?.onCancellationRequested(() => abort.abort());
-      const answer = await askOfPoint(startWorker, experimentOf(request), question, abort.signal);
-      cancelled?.dispose();
+    async askOfPoint(request, question, signal, onProgress) {
+      const answer = await askOfPoint(startWorker, experimentOf(request), question, signal, onProgress);
       return 'problem' in answer ? answer : { bytes: new TextEncoder().encode(answer.text) };
     },
   };

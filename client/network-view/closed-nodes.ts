@@ -90,6 +90,7 @@ function drawnCables(
   const cables = new Map<number, number>();
   const drawn = { ends: [] as number[], speedOf: [] as number[], load: [] as number[], nCables: [] as number[] };
   const drawnClasses: string[] = [];
+  const utilization: number[] = [];
   const ways: CableSpeed[] = [...speeds];
   const reversed = speeds.map(({ forward, back, latency }, speed) =>
     forward === back ? speed : ways.push({ forward: back, back: forward, latency }) - 1,
@@ -113,6 +114,7 @@ function drawnCables(
     for (const way of traffic ? [0, 1] : []) {
       const at = 2 * place + (isTurned ? 1 - way : way);
       drawn.load[at] = Math.max(drawn.load[at], traffic!.load[2 * cable + way]);
+      utilization[at] = Math.max(utilization[at] ?? 0, traffic!.utilization?.[2 * cable + way] ?? 0);
     }
   }
   return {
@@ -124,7 +126,9 @@ function drawnCables(
       speedOf: drawn.speedOf,
       speeds: ways,
       ...(classes && { classes: drawnClasses }),
-      ...(traffic && { traffic: { ...traffic, load: drawn.load, flows: undefined } }),
+      ...(traffic && {
+        traffic: { ...traffic, load: drawn.load, ...(traffic.utilization && { utilization }), flows: undefined },
+      }),
     },
     nCables: drawn.nCables,
   };
@@ -151,6 +155,9 @@ function drawnFrame(
   return {
     ...frame,
     transfers: [...transfers.values()].map(({ transfer }) => transfer),
+    ...(frame.shared && {
+      shared: frame.shared.map(({ way, count }) => ({ way: wayOf(way), count })).filter(({ way }) => isSeen(way)),
+    }),
     route: frame.route.map(wayOf).filter(isSeen),
     finished: ranks.map((own) => {
       const shares = own.filter((vertex) => vertex < nRanks).map((rank) => frame.finished[rank]);

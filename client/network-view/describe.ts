@@ -1,6 +1,8 @@
 /** Texts for a network, its vertices and cables, for tooltips, the table and screen readers. */
+
 import type { NetworkPicture } from '../../runtime/api/network-picture.ts';
 import { formatNumber, formatQuantity } from '../../runtime/base/units/format.ts';
+import { hasChoice, utilizationOf } from './colouring.ts';
 
 export const count = (n: number, one: string, many = `${one}s`): string =>
   `${n.toLocaleString('en')} ${n === 1 ? one : many}`;
@@ -62,7 +64,9 @@ export const describeTraffic = ({ traffic }: NetworkPicture, load: string): stri
 export function describeCable(picture: NetworkPicture, cable: number): string {
   const { from, to, speed, latency, load, flows } = cableWords(picture, cable);
   const sent = load && `\n${describeTraffic(picture, load)}`;
-  return `${from} – ${to}\n${speed}, ${latency}${sent}${flows && `\nflows: ${flows}`}`;
+  const shares = hasChoice(picture) && picture.traffic?.run && utilizationOf(picture);
+  const used = shares ? `\nutilization: ${percent(shares[2 * cable])} and ${percent(shares[2 * cable + 1])} back` : '';
+  return `${from} – ${to}\n${speed}, ${latency}${sent}${used}${flows && `\nflows: ${flows}`}`;
 }
 
 /** `leaf 2 → spine 5 carries 2 flows: rank 33 → rank 49, rank 40 → rank 56.` `side`: twice the cable, plus 1 backwards. */

@@ -1,6 +1,8 @@
 /** The state of a schedule that is being played. */
 export interface Frame {
   readonly transfers: readonly { readonly way: readonly number[]; readonly adds: boolean; readonly label: string }[];
+  /** The cables that several transfers of the step use in the same direction, with the most first. */
+  readonly shared?: readonly { readonly way: readonly number[]; readonly count: number }[];
   /** Paths of the chosen chunk in this phase, drawn below the transfers of the step. */
   readonly route: readonly (readonly number[])[];
   /**

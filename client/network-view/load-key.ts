@@ -7,6 +7,7 @@ import { element } from '../webview/element.ts';
 import { readTheme } from '../webview/theme.ts';
 import { collidingLoads } from './collisions.ts';
 import { colouredClasses } from './coloured-classes.ts';
+import { type Colouring, hasChoice, trafficScale } from './colouring.ts';
 import { percent } from './describe.ts';
 import { speedShares } from './speed-shares.ts';
 
@@ -15,14 +16,23 @@ const MOST_SPEEDS = 6;
 
 export interface LoadKey {
   readonly element: HTMLElement;
-  show(picture: NetworkPicture | undefined): void;
+  /** `picture` is a result of `withColouring`. `drawn` is the same with closed nodes. */
+  show(picture: NetworkPicture | undefined, drawn?: NetworkPicture): void;
   restyle(): void;
 }
 
-export function createLoadKey(): LoadKey {
+export function createLoadKey(onChoose: (colouring: Colouring) => void): LoadKey {
   const bar = element('span', { class: 'ramp', 'aria-hidden': 'true' });
   const words = element('span', {});
-  const root = element('p', { class: 'key' }, bar, words);
+  const title = element('span', {});
+  const choice = element(
+    'select',
+    { 'aria-label': 'Colour of cables' },
+    element('option', { value: 'utilization' }, 'Utilization'),
+    element('option', { value: 'data' }, 'Data'),
+  );
+  choice.addEventListener('change', () => onChoose(choice.value as Colouring));
+  const root = element('p', { class: 'key' }, choice, bar, title, words);
   let shown: NetworkPicture | undefined;
   const restyle = () => {
     const { backdrop, palette } = readTheme();
@@ -51,7 +61,7 @@ export function createLoadKey(): LoadKey {
   return {
     element: root,
     restyle,
-    show(picture) {
+    show(picture, drawn = picture) {
       shown = picture;
       const traffic = picture?.traffic;
       root.hidden =
@@ -59,13 +69,24 @@ export function createLoadKey(): LoadKey {
         (!traffic && speedShares(picture.speeds).bandwidths.length < 2 && colouredClasses(picture).length === 0);
       // With several jobs, colours mean jobs.
       bar.hidden = (picture?.jobs?.length ?? 0) > 1;
+      choice.hidden = !picture || !hasChoice(picture);
+      choice.value = traffic?.utilization ? 'utilization' : 'data';
+      const scale = drawn && traffic && !bar.hidden ? trafficScale(drawn) : undefined;
+      title.textContent = scale?.title ?? '';
+      bar.replaceChildren(...(scale?.ticks(5) ?? []).map(({ share, label }) => tick(share, label)));
       const most = traffic?.load.reduce((a, b) => Math.max(a, b), 0) ?? 0;
       words.textContent = traffic ? describeLoad(traffic, most) : '';
-      if (picture && collidingLoads(picture))
+      if (picture && !traffic?.utilization && collidingLoads(picture))
         words.append('. Cables between switches are highlighted by their load where flows share a step');
       restyle();
     },
   };
+}
+
+function tick(share: number, label: string): HTMLElement {
+  const mark = element('span', { class: 'tick' }, label);
+  mark.style.left = `${100 * share}%`;
+  return mark;
 }
 
 function swatch(colour: string, label: string): HTMLElement {

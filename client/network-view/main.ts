@@ -13,6 +13,7 @@ import { onThemeChange, readTheme } from '../webview/theme.ts';
 import { button } from './button.ts';
 import { createCableTable } from './cable-table.ts';
 import { type ClosedNodes, closeNodes, nodesOf } from './closed-nodes.ts';
+import { type Colouring, withColouring } from './colouring.ts';
 import { describeCable, describeNetwork, describeVertex, nameOf } from './describe.ts';
 import { describeClosed } from './describe-closed.ts';
 import { createDrawing } from './drawing.ts';
@@ -37,7 +38,10 @@ const canvas = element('canvas', { tabindex: 0, role: 'img' });
 const tip = element('div', { class: 'tip', 'aria-hidden': 'true' });
 // Above the drawing, which does not move when a text comes or goes.
 const stage = element('div', { class: 'stage' }, canvas, reason, tip);
-const key = createLoadKey();
+const key = createLoadKey((chosen) => {
+  colouring = chosen;
+  draw(false);
+});
 const table = createCableTable();
 const flows = createFlowPanel((nth) => picture && show({ ...picture, traffic: picture.seeds?.[nth].traffic }));
 const drawing = createDrawing(canvas, readTheme());
@@ -70,6 +74,8 @@ document.body.append(
 
 let place: ShownPlace | undefined;
 let picture: NetworkPicture | undefined;
+/** `undefined` until the user chooses one. */
+let colouring: Colouring | undefined;
 let settling = 0;
 /** Whether nodes are drawn as boxes, except those that the user has opened. */
 let closing = false;
@@ -153,7 +159,6 @@ function show(next: NetworkPicture): void {
   const words = describeNetwork(next);
   canvas.setAttribute('aria-label', `${next.title}: ${words}. Arrow keys move the view, plus and minus scale it.`);
   table.show(next);
-  key.show(next);
   flows.show(next);
   nodesButton.hidden = !nodesOf(next);
   if (!isSameForm) {
@@ -182,10 +187,12 @@ function followDebugger(shown: NetworkPicture): void {
 function draw(refit: boolean): void {
   if (!picture) return;
   const nodes = closing ? nodesOf(picture) : undefined;
-  closed = nodes && closeNodes(picture, nodes, (node) => opened.has(node));
+  const coloured = withColouring(picture, colouring);
+  closed = nodes && closeNodes(coloured, nodes, (node) => opened.has(node));
   nodesButton.setAttribute('aria-pressed', String(closed !== undefined));
   sentence.textContent = `${describeNetwork(picture)}${closed ? '. Each box is a node: click it to see its ranks' : ''}`;
-  const shown = closed?.picture ?? picture;
+  const shown = closed?.picture ?? coloured;
+  key.show(coloured, shown);
   const room = closed ? ROOM_OF_BOXES : 1;
   const points = placeNetwork(shown, closed?.nodeOf)?.map(([x, y]): Point => [room * x, room * y]);
   const round = ++settling;

@@ -6,14 +6,12 @@ import { pointOn } from '../../runtime/charts/network/cable-paths.ts';
 import type { Point } from '../../runtime/charts/network/layout/points.ts';
 import type { Theme } from '../webview/theme.ts';
 import { addCable } from './add-cable.ts';
-import type { ClosedNodes } from './closed-nodes.ts';
+import { type Brush, isNode, NODE_RADIUS, RANK_RADIUS } from './brush.ts';
 import type { Frame } from './frame.ts';
 import { jobColour } from './job-colours.ts';
+import { paintChunks, paintFinished, paintSharing, paintWays } from './paint-step.ts';
 import { cablesAt, type Hit, type Scene, SWITCH_RADIUS } from './scene.ts';
 
-const RANK_RADIUS = 0.27;
-/** Half the side of a closed node. */
-const NODE_RADIUS = 0.37;
 /** From the edge of a vertex to the middle of its name. */
 const NAME_DISTANCE = 0.24;
 /** px per unit of the layout from which vertices have numbers, and from which dense networks have all names. */
@@ -25,12 +23,6 @@ export interface Painted {
   /** The element whose cables are highlighted. */
   readonly hit: Hit | undefined;
   readonly frame: Frame | undefined;
-}
-
-interface Brush extends Pick<Painted, 'theme' | 'transform'> {
-  readonly context: CanvasRenderingContext2D;
-  /** px per unit of the layout. */
-  readonly k: number;
 }
 
 export function paintScene(
@@ -68,6 +60,7 @@ export function paintScene(
   else paintSwitchNames(brush, scene);
   paintFlowCounts(brush, scene);
   if (frame) paintChunks(brush, scene, frame);
+  if (frame) paintSharing(brush, scene, frame);
 }
 
 /** Marks the cable that the text below the drawing names. */
@@ -102,74 +95,18 @@ function paintSwitchNames({ context, theme, k }: Brush, { picture, points, sides
   context.lineWidth = 4 / k;
   const drawn: { x: number; y: number; width: number }[] = [];
   for (const vertex of new Set([...ofBusiest, ...switches])) {
-    const x = points[vertex][0];
-    const y = points[vertex][1] + (sides[vertex]?.[1] || 1) * (SWITCH_RADIUS + height);
     const width = context.measureText(`${names[vertex]} `).width;
+    // In a row of switches, a name at the side would cover the next one.
+    const isInRow = switches.some(
+      (other) => other !== vertex && Math.abs(points[other][1] - points[vertex][1]) < height,
+    );
+    const [right, down] = sides[vertex] && !isInRow ? sides[vertex] : [0, sides[vertex]?.[1] || 1];
+    const x = points[vertex][0] + right * (SWITCH_RADIUS + (width + height) / 2);
+    const y = points[vertex][1] + down * (SWITCH_RADIUS + height);
     if (drawn.some((one) => Math.abs(one.x - x) < (one.width + width) / 2 && Math.abs(one.y - y) < height)) continue;
     drawn.push({ x, y, width });
     context.strokeText(names[vertex], x, y);
     context.fillText(names[vertex], x, y);
-  }
-}
-
-/** Draws the cables in use, in one colour for reductions and another for copies. */
-function paintWays({ context, theme, k }: Brush, { points, bendBetween }: Scene, { transfers, route }: Frame): void {
-  const whole = new Path2D();
-  for (const way of route) {
-    for (let i = 1; i < way.length; i++)
-      addCable(whole, points[way[i - 1]], points[way[i]], bendBetween(way[i - 1], way[i]));
-  }
-  context.lineWidth = 3 / k;
-  context.strokeStyle = theme.foreground;
-  context.stroke(whole);
-  const paths = [new Path2D(), new Path2D()];
-  for (const { way, adds } of transfers) {
-    for (let i = 1; i < way.length; i++)
-      addCable(paths[adds ? 0 : 1], points[way[i - 1]], points[way[i]], bendBetween(way[i - 1], way[i]));
-  }
-  context.lineWidth = 3 / k;
-  for (const [i, path] of paths.entries()) {
-    context.strokeStyle = transferColour(theme, i === 0);
-    context.stroke(path);
-  }
-}
-
-const transferColour = (theme: Theme, adds: boolean): string => theme.palette[adds ? 1 : 2];
-
-function paintFinished({ context, theme, k }: Brush, { points, closed }: Scene, { finished }: Frame): void {
-  const path = new Path2D();
-  const radius = Math.max(RANK_RADIUS, 1.4 / k);
-  for (const [rank, share] of finished.entries()) {
-    if (share === 0) continue;
-    const [x, y] = points[rank];
-    if (isNode(closed, rank)) {
-      path.rect(x - NODE_RADIUS, y + NODE_RADIUS * (1 - 2 * share), 2 * NODE_RADIUS, 2 * NODE_RADIUS * share);
-      continue;
-    }
-    path.moveTo(x, y);
-    path.arc(x, y, radius, -Math.PI / 2, -Math.PI / 2 + 2 * Math.PI * share);
-    path.closePath();
-  }
-  context.fillStyle = transferColour(theme, false);
-  context.fill(path);
-}
-
-function paintChunks(
-  { context, theme, k }: Brush,
-  { points, bendBetween }: Scene,
-  { transfers, progress }: Frame,
-): void {
-  const half = Math.max(0.13, 2 / k);
-  context.font = `${Math.min(11 / k, 0.2)}px ${theme.fontFamily}`;
-  for (const { way, adds, label } of transfers) {
-    const along = progress === undefined ? way.length - 1.5 : Math.min(progress, 0.999) * (way.length - 1);
-    const [from, to] = [way[Math.floor(along)], way[Math.floor(along) + 1]];
-    const [x, y] = pointOn(points[from], points[to], bendBetween(from, to), along % 1);
-    context.fillStyle = transferColour(theme, adds);
-    context.fillRect(x - half, y - half, 2 * half, 2 * half);
-    if (k < 34) continue;
-    context.fillStyle = theme.background;
-    context.fillText(label, x, y);
   }
 }
 
@@ -212,9 +149,9 @@ function paintNumbers({ context, theme, k, transform }: Brush, scene: Scene): vo
   for (const [v, [x, y]] of points.entries()) {
     if (x < left - 1 || x > right + 1 || y < top - 1 || y > bottom + 1) continue;
     context.fillStyle = v < picture.nRanks ? theme.background : theme.foreground;
-    // Files and the debugger number the switches after the ranks.
-    context.fillText(closed?.labels[v] ?? String(v), x, y);
     const label = labelOf(context, scene, v, k);
+    // Files and the debugger number the switches after the ranks.
+    if (v < picture.nRanks || !label || picture.sent) context.fillText(closed?.labels[v] ?? String(v), x, y);
     if (!label) continue;
     context.fillStyle = theme.foreground;
     // The outline keeps names readable on top of cables.
@@ -288,5 +225,3 @@ function paintFlowCounts({ context, theme, k }: Brush, { picture, points, bends 
 /** Opaque, because transparent lines would add up where thousands overlap. */
 const cableColour = ({ foreground, background, backdrop }: Theme): string =>
   `color-mix(in srgb, ${foreground} ${/dark|light/.test(backdrop) ? 42 : 75}%, ${background})`;
-
-const isNode = (closed: ClosedNodes | undefined, vertex: number): boolean => (closed?.members[vertex].length ?? 1) > 1;

@@ -33,6 +33,8 @@ export function playedStep(schedule: PlayedSchedule, step: number, chosen: numbe
   const copying = schedule.first ? 'copying' : 'broadcasting';
   const phase = all.length === 0 ? 'starting' : all.some(([adds]) => adds) ? 'reducing' : copying;
   const nTransfers = `${now.length} ${now.length === 1 ? 'transfer' : 'transfers'}`;
+  const shared = sharedCables(all.map((transfer) => ways[transfer[3]]));
+  const sharing = shared.length > 0 ? `; up to ${shared[0].count} transfers share a cable` : '';
   /** Fraction of the shown chunks that are complete. */
   const finishedBy = (rank: number): number => {
     if (!holdings) return 0;
@@ -44,7 +46,7 @@ export function playedStep(schedule: PlayedSchedule, step: number, chosen: numbe
     status:
       steps.length === 0
         ? `${algorithm}: no transfers`
-        : `${algorithm}, step ${step - 1} (last: ${steps.length - 1}), ${phase}: ${nTransfers}`,
+        : `${algorithm}, step ${step - 1} (last: ${steps.length - 1}), ${phase}: ${nTransfers}${sharing}`,
     table,
     frame(progress) {
       const transfers = now.map(([adds, chunk, count, way]) => ({
@@ -53,7 +55,7 @@ export function playedStep(schedule: PlayedSchedule, step: number, chosen: numbe
         label: `${chunkName(schedule, chunk).replace(/[() ]/g, '')}${count === 1 ? '' : '+'}`,
       }));
       const finished = Array.from({ length: nRanks }, (_, rank) => finishedBy(rank));
-      return { transfers, route, ...(progress !== undefined && { progress }), finished };
+      return { transfers, shared, route, ...(progress !== undefined && { progress }), finished };
     },
     transfers(nameOf) {
       const listed = now.slice(0, MOST_TRANSFERS).map((transfer) => describeTransfer(schedule, transfer, nameOf));
@@ -77,6 +79,17 @@ export function playedStep(schedule: PlayedSchedule, step: number, chosen: numbe
       return ['', ...lines, ...rest].join('\n');
     },
   };
+}
+
+function sharedCables(paths: PlayedSchedule['ways']): NonNullable<Frame['shared']> {
+  const hops = new Map<string, { readonly way: readonly number[]; readonly count: number }>();
+  for (const path of paths) {
+    for (let i = 1; i < path.length; i++) {
+      const way = path.slice(i - 1, i + 1);
+      hops.set(String(way), { way, count: (hops.get(String(way))?.count ?? 0) + 1 });
+    }
+  }
+  return [...hops.values()].filter(({ count }) => count > 1).sort((a, b) => b.count - a.count);
 }
 
 export const chunkName = (schedule: PlayedSchedule, chunk: number): string =>

@@ -3,12 +3,12 @@
 import type { NetworkPicture } from '../../runtime/api/network-picture.ts';
 import { type Bend, bendsOf, distanceTo } from '../../runtime/charts/network/cable-paths.ts';
 import type { Point } from '../../runtime/charts/network/layout/points.ts';
+import { nameSides } from '../../runtime/charts/network/name-sides.ts';
 import { addCable } from './add-cable.ts';
 import type { ClosedNodes } from './closed-nodes.ts';
-import { collidingLoads } from './collisions.ts';
 import { colouredClasses } from './coloured-classes.ts';
+import { colourValues } from './colouring.ts';
 import { SHARED } from './job-colours.ts';
-import { nameSides } from './name-sides.ts';
 import { speedShares } from './speed-shares.ts';
 
 /** Number of colours for the traffic of cables. */
@@ -52,19 +52,19 @@ function linesOf(picture: NetworkPicture, points: readonly Point[]): Pick<Scene,
   const fastest = Math.max(...speeds.map(({ forward, back }) => Math.max(forward, back)));
   const widths = speeds.map(({ forward, back }) => 1 + Math.sqrt(Math.max(forward, back) / fastest || 0));
   const thinness = speedOf.length > 400 ? 0.6 : 1;
-  const colliding = collidingLoads(picture);
-  const most = (colliding ?? traffic?.load)?.reduce((a, b) => Math.max(a, b), 0) ?? 0;
+  const { values, full } = colourValues(picture);
   const { bandwidths, shares } = speedShares(speeds);
   const classes = colouredClasses(picture);
   const strokes = new Map<string, Scene['strokes'][number]>();
   for (let cable = 0; cable < speedOf.length; cable++) {
-    const load = colliding?.[cable] ?? (traffic && Math.max(traffic.load[2 * cable], traffic.load[2 * cable + 1]));
-    const shareOfLoad = load && most > 0 ? Math.ceil((load / most) * SHADES) / SHADES : undefined;
+    const shareOfLoad =
+      values[cable] > 0 ? Math.min(1, Math.ceil((values[cable] / full) * SHADES) / SHADES) : undefined;
     const share = traffic || bandwidths.length < 2 ? shareOfLoad : shares[speedOf[cable]];
     const users = (picture.jobs?.length ?? 0) > 1 ? traffic?.flows?.jobsOn[cable] : undefined;
     const job = users && users.length > 1 ? SHARED : users?.[0];
     const ofSpeed = speeds.length > 1 ? widths[speedOf[cable]] : 1.6;
-    const width = (traffic?.flows ? 0.7 + 2.3 * (share ?? 0) ** 2 : ofSpeed) * thinness;
+    const ofLoad = traffic?.flows ? 0.7 + 2.3 * (share ?? 0) ** 2 : 1 + 2 * (share ?? 0);
+    const width = (traffic?.flows || traffic?.utilization ? ofLoad : ofSpeed) * thinness;
     const linkClass = classes.findIndex(({ name }) => name === picture.classes?.[cable]);
     const key = `${share} ${width} ${job} ${linkClass}`;
     const stroke = strokes.get(key) ?? { path: new Path2D(), share, width, job, linkClass };

@@ -1,13 +1,21 @@
 /** Requests an analysis of one point of a run. It uses the plan that was run, never the edited text. */
+
 import * as vscode from 'vscode';
+import type { ExplanationProgress } from '../../runtime/api/explanation.ts';
 import { PLAN_VERSION } from '../../runtime/api/plan.ts';
-import { linesOfBodies, type PointQuestion, type SlowReplay } from '../../runtime/api/point-details.ts';
+import {
+  linesOfBodies,
+  linesOfTopologies,
+  type PointAnswer,
+  type PointQuestion,
+  type SlowReplay,
+} from '../../runtime/api/point-details.ts';
 import { usesTorch } from '../../runtime/api/torch.ts';
 import { withFileAddresses } from '../../runtime/base/files/file-addresses.ts';
 import { headerIn } from '../../runtime/base/records/scan.ts';
 import { findAbove } from '../history/find-above.ts';
 import type { SynclineLanguage } from '../language-client.ts';
-import type { PlannedRun, Platform, PointAnswer } from '../platform.ts';
+import type { PlannedRun, Platform } from '../platform.ts';
 import type { Results } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import { currentText, runTextUri } from '../runs/run-texts.ts';
@@ -22,7 +30,11 @@ export interface QuestionOfFile extends PointQuestion {
   readonly experiment: string;
 }
 
-export type AskOfPoint = (question: QuestionOfFile, token?: vscode.CancellationToken) => Promise<PointAnswer>;
+export type AskOfPoint = (
+  question: QuestionOfFile,
+  token?: vscode.CancellationToken,
+  onProgress?: (progress: ExplanationProgress) => void,
+) => Promise<PointAnswer>;
 
 export function createAskOfPoint(
   runs: Pick<RunController, 'find' | 'history' | 'changedInputs'>,
@@ -51,7 +63,7 @@ export function createAskOfPoint(
     return { plan, experiment, plugins, bodies: ofText?.planned?.places.bodies };
   }
 
-  return async ({ uri, experiment, ...question }, token) => {
+  return async ({ uri, experiment, ...question }, token, onProgress) => {
     if (!vscode.workspace.isTrusted) return { problem: 'Points can be opened only in a trusted workspace.' };
     const { results, axes } = await resultsOfPoint(runs, uri, experiment, question.axes);
     const ran = results && (results.planned ?? (await storedRun(results).catch(() => undefined)));
@@ -70,6 +82,11 @@ export function createAskOfPoint(
     if (hasModel && question.replay === 'ifQuick')
       return { bytes: new TextEncoder().encode(JSON.stringify({ kind: 'slow' } satisfies SlowReplay)) };
     const { bodies, ...run } = ran;
-    return platform.askOfPoint(run, { ...question, axes, lines: linesOfBodies(bodies) }, token);
+    const lines = { lines: linesOfBodies(bodies), topologyLines: linesOfTopologies(bodies) };
+    const abort = new AbortController();
+    const listener = token?.onCancellationRequested(() => abort.abort());
+    return platform
+      .askOfPoint(run, { ...question, axes, ...lines }, abort.signal, onProgress)
+      .finally(() => listener?.dispose());
   };
 }

@@ -1,5 +1,5 @@
 /**
- * The page that a panel loads: one style sheet, one script, and what the script begins with. Its content security
+ * The page that a panel loads: one style sheet, its scripts, and what they begin with. Its content security
  * policy allows these and nothing else: no other script of the extension, no image, no connection.
  */
 import { escapeMarkup } from '../../runtime/base/text/markup.ts';
@@ -9,6 +9,8 @@ export interface PanelPage {
   /** The source expression of VS Code for the files of the webview. */
   readonly cspSource: string;
   readonly scriptUri: string;
+  /** Scripts that the first one loads on demand. */
+  readonly lazyScriptUris?: readonly string[];
   /** The text of the style sheet. */
   readonly style: string;
   /** A new value for each page; only the style sheet with it is used. */
@@ -17,8 +19,17 @@ export interface PanelPage {
   readonly first?: string;
 }
 
-export function panelHtml({ title, cspSource, scriptUri, style, nonce, first }: PanelPage): string {
-  const policy = `default-src 'none'; style-src 'nonce-${nonce}'; script-src ${sourceOf(scriptUri, cspSource)}`;
+export function panelHtml({
+  title,
+  cspSource,
+  scriptUri,
+  lazyScriptUris = [],
+  style,
+  nonce,
+  first,
+}: PanelPage): string {
+  const scripts = [scriptUri, ...lazyScriptUris].map((uri) => sourceOf(uri, cspSource));
+  const policy = `default-src 'none'; style-src 'nonce-${nonce}'; script-src ${scripts.join(' ')}`;
   return `<!doctype html>
 <html lang="en">
 <head>

@@ -1,6 +1,8 @@
-/** The command that opens one point for the panel: from its stored curves, or by a replay. */
+/** The commands that open one point for the panel, from its stored curves or by a replay, and that explain it. */
+
 import * as vscode from 'vscode';
-import type { PointDetails, Replay } from '../../runtime/api/point-details.ts';
+import type { ExplanationProgress } from '../../runtime/api/explanation.ts';
+import type { PointAnswer, PointDetails, Replay } from '../../runtime/api/point-details.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import type { AskOfPoint, PlaceOfPoint } from './ask-of-point.ts';
 import { recordsOf } from './records-of.ts';
@@ -8,6 +10,7 @@ import { resultsOfPoint } from './results-of-point.ts';
 import { storedPoint } from './stored-point.ts';
 
 export const DETAILS_COMMAND = '_syncline.lookAtPoint';
+export const EXPLAIN_COMMAND = '_syncline.explainPoint';
 
 /** Not in the command palette; the panel passes the axis values of a row. `onOpenPoint` is called with them first. */
 export function registerPointDetails(
@@ -15,7 +18,7 @@ export function registerPointDetails(
   ask: AskOfPoint,
   onOpenPoint: (uri: vscode.Uri, experiment: string, axes: PlaceOfPoint, replay?: Replay) => void,
 ): vscode.Disposable {
-  return vscode.commands.registerCommand(
+  const details = vscode.commands.registerCommand(
     DETAILS_COMMAND,
     async (
       uri: vscode.Uri,
@@ -29,9 +32,24 @@ export function registerPointDetails(
       const records = results && !replay && (await recordsOf(results, runs.history));
       const stored = records && storedPoint(records, results.experiment, own, results.running?.());
       if (stored) return stored;
-      const answer = await ask({ uri, experiment, axes, replay: replay ?? 'ifQuick' }, token);
-      if ('problem' in answer) return { kind: 'problem', message: answer.problem };
-      return JSON.parse(new TextDecoder().decode(answer.bytes)) as PointDetails;
+      return detailsIn(await ask({ uri, experiment, axes, replay: replay ?? 'ifQuick' }, token));
     },
   );
+  const explain = vscode.commands.registerCommand(
+    EXPLAIN_COMMAND,
+    async (
+      uri: vscode.Uri,
+      experiment: string,
+      axes: PlaceOfPoint,
+      token?: vscode.CancellationToken,
+      onProgress?: (progress: ExplanationProgress) => void,
+    ): Promise<PointDetails> =>
+      detailsIn(await ask({ uri, experiment, axes, explains: 'withNetwork' }, token, onProgress)),
+  );
+  return vscode.Disposable.from(details, explain);
 }
+
+const detailsIn = (answer: PointAnswer): PointDetails =>
+  'problem' in answer
+    ? { kind: 'problem', message: answer.problem }
+    : JSON.parse(new TextDecoder().decode(answer.bytes));

@@ -5,6 +5,7 @@
 
 import * as vscode from 'vscode';
 import type { ChartChoice } from '../../runtime/api/chart.ts';
+import type { ExplanationProgress } from '../../runtime/api/explanation.ts';
 import type { PointDetails } from '../../runtime/api/point-details.ts';
 import type { ChartModel } from '../../runtime/api/report.ts';
 import type { EarlierChart, FirstView, FromPanel, ResultsView, ToPanel } from '../messages.ts';
@@ -12,7 +13,7 @@ import type { PlaceOfPoint } from './ask-of-point.ts';
 import { createPageCharts, type ShownCharts } from './page-charts.ts';
 import { freshNonce, panelHtml } from './panel-html.ts';
 import { panelStyle } from './panel-style.ts';
-import { DETAILS_COMMAND } from './point-details.ts';
+import { DETAILS_COMMAND, EXPLAIN_COMMAND } from './point-details.ts';
 import { readPanelMessage } from './read-panel-message.ts';
 import { createViewSender } from './view-sender.ts';
 
@@ -111,15 +112,13 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
     } else if (message.type === 'details') {
       replaying?.cancel();
       replaying = new vscode.CancellationTokenSource();
-      const asking = vscode.commands.executeCommand<PointDetails>(
-        DETAILS_COMMAND,
-        options.source,
-        options.experiment,
-        message.axes,
-        message.replay,
-        replaying.token,
-      );
-      void asking.then((details) => post({ type: 'details', nth: message.nth, details }));
+      const { nth, axes, replay, explains } = message;
+      const point = [options.source, options.experiment, axes];
+      const onProgress = (progress: ExplanationProgress): void => post({ type: 'pointProgress', nth, progress });
+      const asking = explains
+        ? vscode.commands.executeCommand<PointDetails>(EXPLAIN_COMMAND, ...point, replaying.token, onProgress)
+        : vscode.commands.executeCommand<PointDetails>(DETAILS_COMMAND, ...point, replay, replaying.token);
+      void asking.then((details) => post({ type: 'details', nth, details }));
     } else if (message.type === 'drawChart') {
       const { nth, chart, choice, earlier } = message;
       void options.redraw(chart, choice, earlier).then((model) => post({ type: 'chart', nth, model }));
@@ -155,6 +154,7 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
       title: options.title,
       cspSource: panel.webview.cspSource,
       scriptUri: String(panel.webview.asWebviewUri(vscode.Uri.joinPath(dist, 'webview.js'))),
+      lazyScriptUris: [String(panel.webview.asWebviewUri(vscode.Uri.joinPath(dist, 'explanation.js')))],
       style,
       nonce: freshNonce(),
       ...(json.length <= MOST_IN_PAGE && { first: json }),

@@ -106,8 +106,8 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPanel>) => {
     if (incomplete) return post({ type: 'received' });
     current = { ...current, view };
     show(view);
-  } else if (data?.type === 'details') {
-    point.answer(data.nth, data.details);
+  } else if (data?.type === 'details' || data?.type === 'pointProgress') {
+    point.receive(data);
   } else if (data?.type === 'openPoint') {
     point.showDetails(data.axes, data.details);
   } else if (data?.type === 'chart') {

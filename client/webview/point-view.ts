@@ -1,22 +1,26 @@
-/** The analysis of one point below the charts: the timeline of its messages, or the curves of its training. */
+/** The analysis of one point below the charts: its explanation and its timeline, or the curves of its training. */
 
 import type { PointDetails, Replay, TrainingCharts } from '../../runtime/api/point-details.ts';
 import { hasSeeds } from '../../runtime/charts/tables/seed-means.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
 import { element } from './element.ts';
+import type { CollectiveHost, CollectiveView } from './explanation/collective-view.ts';
+import { loadCollectiveView } from './explanation/load-collective-view.ts';
+import type { OpenedPoint } from './explanation/opened-point.ts';
 import { isOtherRun } from './other-run.ts';
 import { createPointCurves } from './point-curves.ts';
+import { createPointRequests, type PointRequests } from './point-requests.ts';
 import { differenceOfReplay } from './replay-difference.ts';
+import { followSelectionKeys } from './selection-keys.ts';
 import { placeOfRow, type Row } from './table/row-of-point.ts';
 import { createTimelineChart, type TimelineChart } from './timeline/timeline-chart.ts';
 import { createTrainingTimeline } from './timeline/training-timeline.ts';
 
 export interface PointView {
   readonly element: HTMLElement;
-  /** Requests the details of the run in this row. */
+  /** Requests the details of the run in this row. With Ctrl, Cmd or Shift, a collective opens beside the open one. */
   open(row: Row): void;
-  /** Shows the answer to the request with this number, unless a later one was made. */
-  answer(nth: number, details: PointDetails): void;
+  receive: PointRequests['receive'];
   /** To be called with every view. After another run, the open point shows the new result, or closes if there is none. */
   follow(view: ResultsView): void;
   /** Opens a point whose details are known. */
@@ -57,14 +61,24 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   let axes: Row | undefined;
   /** Whether another run has begun since the point was opened. */
   let isStale = false;
-  let nAsked = 0;
+  const requests = createPointRequests(post);
+  const isAdding = followSelectionKeys();
+  let collective: CollectiveView | undefined;
+  const host: CollectiveHost = {
+    requests,
+    post,
+    report: () => view?.report ?? { rows: [], axes: [] },
+    onCompare: compareWith,
+  };
+  /** The open point, once it is known to be a collective, and the row beside it. */
+  let opened: OpenedPoint | undefined;
+  let rival: Row | undefined;
   /** Whether the user has opened the point, and has not seen its details yet. */
   let shouldReveal = false;
   /** Whether the open run is in progress, so that its curves grow. */
   let isGrowing = false;
-  let isWaiting = false;
   let nextReplay: Replay = 'ifQuick';
-  let timeline: TimelineChart | undefined;
+  let timeline: Pick<TimelineChart, 'element' | 'restyle'> | undefined;
   save.title = 'Save the messages as a trace for Perfetto or as XML for MSCCL';
   save.addEventListener('click', () => axes && post({ type: 'savePoint', axes }));
   debug.addEventListener('click', () => axes && post({ type: 'debugPoint', axes }));
@@ -83,9 +97,9 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
 
   /** Replaces the drawing by a sentence, and drops the answers that are under way. */
   function say(text: string): void {
-    nAsked++;
-    if (isWaiting) post({ type: 'closePoint' });
-    isWaiting = isGrowing = false;
+    requests.cancel();
+    isGrowing = false;
+    opened = undefined;
     curves.show([]);
     timeline = undefined;
     title.textContent = '';
@@ -100,9 +114,17 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     root.hidden = true;
   }
 
+  const axesOf = (row: Row): Row =>
+    Object.fromEntries((view?.report?.axes ?? []).map(({ name }) => [name, row[name] ?? null]));
+
+  function compareWith(row: Row | undefined): void {
+    rival = row && !isOpen(row) ? row : undefined;
+    if (opened) collective?.show(rival ? [opened, { axes: axesOf(rival), name: '' }] : [opened]);
+  }
+
   function begin(row: Row): void {
     const columns = view?.report?.axes ?? [];
-    axes = Object.fromEntries(columns.map(({ name }) => [name, row[name] ?? null]));
+    axes = axesOf(row);
     shouldReveal = true;
     isStale = false;
     root.hidden = false;
@@ -132,11 +154,10 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
 
   function ask(how?: Replay): void {
     if (!axes) return;
-    isWaiting = true;
     isGrowing =
       !view?.report?.rows.some(isOpen) &&
       view?.report?.unfinished?.some((run) => run.state === 'running' && isOpen(run.axes)) === true;
-    post({ type: 'details', nth: ++nAsked, axes, ...(how && { replay: how }) });
+    requests.ask({ axes, ...(how && { replay: how }) }, answer);
   }
 
   function offerReplay(label: string, how: Replay): void {
@@ -146,7 +167,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   }
 
   function draw(details: PointDetails): void {
-    message.textContent = details.kind === 'problem' ? details.message : '';
+    message.textContent = '';
     if (details.kind === 'slow') {
       const missing = curves.element.hidden ? 'These results have no curves of this point. ' : '';
       const duration = details.duration ?? 'as long as its run';
@@ -155,9 +176,28 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     } else if (details.kind === 'timeline') {
       title.textContent = details.title;
       save.hidden = details.bars.name !== undefined;
-      timeline = createTimelineChart(details);
-      content.replaceChildren(timeline.element);
+      if (details.nMessages === undefined) {
+        timeline = createTimelineChart(details);
+        content.replaceChildren(timeline.element);
+      } else void drawCollective(details);
+    } else if (details.kind === 'problem') {
+      if (details.isCollective) void drawCollective(details);
+      else message.textContent = details.message;
     } else if (details.kind === 'training') drawTraining(details);
+  }
+
+  async function drawCollective(details: PointDetails): Promise<void> {
+    const point = axes && { axes, name: '', timeline: details };
+    const reveals = shouldReveal;
+    opened = point;
+    const create = await loadCollectiveView();
+    if (opened !== point) return;
+    if (!create) return say('The view of this point could not be loaded. Open it again.');
+    collective ??= create(host);
+    timeline = collective;
+    content.replaceChildren(collective.element);
+    compareWith(rival);
+    if (reveals) root.scrollIntoView({ block: 'start' });
   }
 
   function drawTraining(details: TrainingCharts): void {
@@ -180,9 +220,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     content.replaceChildren(timeline.element);
   }
 
-  function answer(nth: number, details: PointDetails): void {
-    if (nth !== nAsked) return;
-    isWaiting = false;
+  function answer(details: PointDetails): void {
     draw(details);
     if (shouldReveal) root.scrollIntoView({ block: 'start' });
     shouldReveal = false;
@@ -190,15 +228,24 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
 
   return {
     element: root,
-    answer,
+    receive: requests.receive,
     open(row) {
+      if (isAdding() && (opened || requests.isWaiting())) {
+        shouldReveal = !opened;
+        compareWith(row);
+        root.scrollIntoView({ block: 'start' });
+        return;
+      }
+      rival = undefined;
       begin(row);
-      root.scrollIntoView({ block: 'nearest' });
+      // The chart or the table stays in view for the second click.
+      shouldReveal = !isAdding();
+      if (shouldReveal) root.scrollIntoView({ block: 'nearest' });
       ask();
     },
     showDetails(row, details) {
       begin(row);
-      answer(nAsked, details);
+      answer(details);
     },
     follow(next) {
       const before = view;
@@ -210,7 +257,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
         say('Waiting for this point ...');
       }
       listSeeds();
-      if (isGrowing && (!isWaiting || next.state !== 'running')) ask();
+      if (isGrowing && (!requests.isWaiting() || next.state !== 'running')) ask();
       if (!isStale) return;
       const { rows = [], unfinished = [], failures = [], progress } = next.report ?? {};
       const row = [...rows, ...unfinished.map((run) => run.axes)].find(isOpen);

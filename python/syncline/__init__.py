@@ -8,9 +8,9 @@
 
 from .details import best, traces
 from .errors import Issue, SynclineError, SynclineWarning
-from .results import check, run, run_all
+from .results import check, explain, run, run_all
 
-__all__ = ["Issue", "SynclineError", "SynclineWarning", "best", "check", "run", "run_all", "traces"]
+__all__ = ["Issue", "SynclineError", "SynclineWarning", "best", "check", "explain", "run", "run_all", "traces"]
 
 
 def load_ipython_extension(shell: object) -> None:

@@ -11,6 +11,7 @@ const interrupt = new AbortController();
 
 const functions = {
   check: (source, options) => library.check(source, options),
+  explain: (source, options) => library.explain(source, { ...options, signal: interrupt.signal }),
   run: async (source, options) => {
     const reports = await library.run(source, { ...options, traces: true, signal: interrupt.signal });
     return reports.map((report) => ({

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import os
 import warnings
-from typing import Any, Dict, List, Mapping, Optional, Union
+from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
 
 import pandas as pd
 
@@ -68,6 +68,28 @@ def check(source: Source, *, plugins: Plugins = (), **values: Any) -> List[Issue
     """Returns the errors and warnings of a file without running it."""
     options = options_of(values, plugins)
     return [Issue.of(issue) for issue in LIBRARY.call("check", _source(source), options)]
+
+
+def explain(
+    source: Source,
+    experiment: Optional[str] = None,
+    *,
+    point: Union[int, Sequence[int]] = (),
+    set: Optional[Mapping[str, Any]] = None,
+    seed: Optional[int] = None,
+    plugins: Plugins = (),
+    **values: Any,
+) -> Dict[str, Any]:
+    """Finds what limits a point of a collective, or why one of two points is slower.
+
+    `point` is an index in the sweep, from 0, or a pair of them. Returns the object of `syncline explain --format json`.
+    """
+    options = options_of({**values, **(set or {})}, plugins, seed)
+    options["point"] = pd.Series(point, dtype="int64").tolist()
+    if experiment:
+        options["experiment"] = experiment
+    explained: Dict[str, Any] = LIBRARY.call("explain", _source(source), options)
+    return explained
 
 
 def reports_of(source: Source, options: Dict[str, Any]) -> List[Dict[str, Any]]:

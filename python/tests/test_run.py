@@ -47,6 +47,10 @@ class Run(unittest.TestCase):
         np.testing.assert_allclose(frame["time"], expected, rtol=1e-9)
         self.assertTrue(frame.attrs["claims"][0]["passed"])
 
+    def test_explains_a_point(self) -> None:
+        (point,) = syncline.explain(str(FILE), point=1, size=["1 MiB", "4 MiB"])["points"]
+        np.testing.assert_allclose(point["changes"][0]["time"], 14 * (500e-9 + 2**22 / 8 / 50e9), rtol=1e-9)
+
     def test_takes_numbers_of_python_and_numpy(self) -> None:
         for rates in ([0.1, 0.3], (0.1, 0.3), np.array([0.1, 0.3])):
             self.assertEqual(list(syncline.run(TRAINING, lr=rates)["lr"]), [0.1, 0.3])

@@ -44,6 +44,8 @@ export type NetworkDetail = 'cables' | 'traffic';
 /** The network of a run, as its record keeps it. */
 export interface RecordedNetwork
   extends Pick<NetworkPicture, 'nRanks' | 'nSwitches' | 'grid' | 'groups' | 'order' | 'ends'> {
+  /** Absent if the switches only have numbers. */
+  readonly switchNames?: readonly string[];
   /** Per cable; empty for links without a class. */
   readonly classes: readonly string[];
   /** Per cable, if some are one-way: 1 from its first end to the second, -1 in reverse, 0 for both directions. */
@@ -54,7 +56,8 @@ export interface RecordedNetwork
 }
 
 /** One network of a chart. */
-export interface NetworkPlot extends Pick<RecordedNetwork, 'nRanks' | 'ends' | 'classes' | 'directions'> {
+export interface NetworkPlot
+  extends Pick<RecordedNetwork, 'nRanks' | 'ends' | 'classes' | 'directions' | 'switchNames'> {
   readonly title: string;
   /** Per vertex. Neighbors are about one unit apart, and y points down. */
   readonly points: readonly (readonly [number, number])[];
@@ -77,6 +80,8 @@ export interface Traffic {
   readonly algorithm: string;
   /** For each cable forward and back: bytes per byte of the message, or the busy share of a training's time. */
   readonly load: readonly number[];
+  /** Like `load`: the fraction of the capacity that is used. A run supplies it if faults change the capacity. */
+  readonly utilization?: readonly number[];
   /** Present for a training. `algorithm` is then its optimizer. */
   readonly busiestLink?: BusiestLink;
   /** For a training without a collective, which has no steps to play. */

@@ -2,13 +2,28 @@
  * Details of one point of an experiment, as plain JSON: the use of links during its all-reduce, or the trace of its
  * training run.
  */
-import type { NetworkPicture, PointKinds, Traffic, TrafficRun } from './network-picture.ts';
+import type { Explanation, LinkEnds } from './explanation.ts';
+import type { NetworkPicture, NetworkPlot, PointKinds, Traffic, TrafficRun } from './network-picture.ts';
 import type { BodyPlaces } from './plan.ts';
 import type { ChartPoint, ChartSeries, SeriesChartModel } from './report.ts';
 import type { AxisValue, Metrics } from './run.ts';
 
-export type PointDetails =
-  Timeline | TrainingCharts | SlowReplay | { readonly kind: 'problem'; readonly message: string };
+export type PointDetails = Timeline | TrainingCharts | SlowReplay | ExplanationDetails | PointProblem;
+
+export interface PointProblem {
+  readonly kind: 'problem';
+  readonly message: string;
+  /** A collective that is too large for a timeline may still have an explanation. */
+  readonly isCollective?: true;
+}
+
+/** The answer to a question with `explains`. */
+export interface ExplanationDetails {
+  readonly kind: 'explanation';
+  readonly explanation: Explanation;
+  /** With the utilization of its cables. Absent if it is too large to draw, or if its traffic is unknown. */
+  readonly network?: NetworkPlot;
+}
 
 /** The answer to a question with `replay: 'ifQuick'` about a training that takes longer. */
 export interface SlowReplay {
@@ -36,7 +51,11 @@ export interface Timeline {
     readonly from: string;
     /** Label of the bars of a line that is not a link. */
     readonly label?: string;
+    /** For a link: the fraction of its capacity that the payload uses during the run. */
+    readonly utilization?: number;
   }[];
+  /** Present for a collective. A message has a bar on each link of its path. */
+  readonly nMessages?: number;
   readonly bars: {
     readonly line: readonly number[];
     /** s */
@@ -52,7 +71,7 @@ export interface Timeline {
     /** Bars that are drawn like gaps. */
     readonly isWaiting?: readonly boolean[];
   };
-  /** Critical path: indices of bars, first to last. Each could begin only after the previous one had ended. */
+  /** Critical path: indices of bars, first to last. Each could begin only after the previous one had ended. Empty for a collective. */
   readonly critical: readonly number[];
   /** Times across all lines, in s, such as those in which a cable is down. */
   readonly bands?: readonly { readonly start: number; readonly end: number; readonly label: string }[];
@@ -134,7 +153,31 @@ export interface PointQuestion {
   readonly valuesOf?: string;
   /** By the name of an optimizer in the file that was run: the line of each statement of its body. */
   readonly lines?: Readonly<Record<string, readonly number[]>>;
+  /** If present, the answer is `ExplanationDetails`. */
+  readonly explains?: 'withNetwork' | 'withoutNetwork';
+  readonly topologyLines?: TopologyLines;
 }
+
+/** The JSON or the file that a question asks for, or why there is none. */
+export type PointAnswer = { readonly bytes: Uint8Array } | { readonly problem: string };
+
+/** By the name of a written topology: the line of each statement, and its file if that is an imported one. */
+export type TopologyLines = Readonly<
+  Record<string, { readonly file?: string; readonly statements: readonly number[] }>
+>;
+
+export const linesOfTopologies = (bodies: readonly BodyPlaces[] = []): TopologyLines =>
+  Object.fromEntries(
+    bodies
+      .filter(({ category }) => category === 'topology')
+      .map(({ kind, file, statements }) => [
+        kind,
+        { ...(file && { file }), statements: statements.map(({ startLine }) => startLine + 1) },
+      ]),
+  );
+
+/** The name of a link in a timeline. */
+export const linkName = ({ from, to }: LinkEnds): string => `${from} to ${to}`;
 
 export const linesOfBodies = (bodies: readonly BodyPlaces[] = []): PointQuestion['lines'] =>
   Object.fromEntries(

@@ -19,12 +19,21 @@ export interface TracedMessages extends RunTrace, Pick<WrittenSchedule, 'transfe
   readonly size: number;
   /** Time that a communication library adds, in s. It is shown before the first message. */
   readonly overhead?: { readonly name: string; readonly time: number };
+  /** Replaces the numbers of switches. */
+  nameOf?(vertex: number): string | undefined;
 }
 
 /** The trace of a schedule in the analytic engine. `size` in B. */
-export function chromeTrace(network: Network, schedule: Schedule, size: number, title: string): Iterable<string> {
+export function chromeTrace(
+  network: Network,
+  schedule: Schedule,
+  size: number,
+  title: string,
+  switchNames?: readonly string[],
+): Iterable<string> {
   const written = writeSchedule(network, schedule);
-  return traceEvents({ ...written, ...analyticTrace(network, written, size), size }, title);
+  const nameOf = (vertex: number): string | undefined => switchNames?.[vertex - network.shape.nRanks];
+  return traceEvents({ ...written, ...analyticTrace(network, written, size), size, nameOf }, title);
 }
 
 /**
@@ -47,11 +56,11 @@ export function* traceEvents(messages: TracedMessages, title: string): Generator
     lines = [];
     return text;
   };
-  for (const name of namesOf(network)) {
+  for (const name of namesOf(messages)) {
     lines.push(JSON.stringify(name));
     if (lines.length === LINES) yield piece();
   }
-  const { nRanks, nLinks } = network.shape;
+  const { nLinks } = network.shape;
   if (overhead) {
     const [pid, { name }] = [network.outStart.length - 1, overhead];
     lines.push(JSON.stringify({ ph: 'M', pid, name: 'process_name', args: { name } }));
@@ -66,14 +75,14 @@ export function* traceEvents(messages: TracedMessages, title: string): Generator
     let track = tracks[link].findIndex((busyUntil) => busyUntil <= start);
     if (track < 0) {
       track = tracks[link].length;
-      lines.push(JSON.stringify(trackName(network, link, track)));
+      lines.push(JSON.stringify(trackName(messages, link, track)));
     }
     tracks[link][track] = end;
     const chunks = count[t] === 1 ? `${chunk[t]}` : `${chunk[t]}-${chunk[t] + count[t] - 1}`;
-    const name = `${op[t] === COPY ? 'copy' : 'reduce'} ${chunks} to ${nameOf(dst[t], nRanks)}`;
+    const name = `${op[t] === COPY ? 'copy' : 'reduce'} ${chunks} to ${vertexName(messages, dst[t])}`;
     const args = JSON.stringify({ from: src[t], to: dst[t], step: step[t], bytes: count[t] * chunkSize });
     lines.push(
-      `{"ph":"X","pid":${network.from[link]},"tid":${track * nLinks + link + 1},"name":"${name}","cat":"message","ts":${micro(start)},"dur":${micro(end - start)},"args":${args}}`,
+      `{"ph":"X","pid":${network.from[link]},"tid":${track * nLinks + link + 1},"name":${JSON.stringify(name)},"cat":"message","ts":${micro(start)},"dur":${micro(end - start)},"args":${args}}`,
     );
     if (lines.length >= LINES) yield piece();
   }
@@ -82,21 +91,22 @@ export function* traceEvents(messages: TracedMessages, title: string): Generator
 
 const nanoseconds = (seconds: number): number => Math.round(seconds * 1e9);
 const micro = (ns: number): string => `${Math.floor(ns / 1e3)}.${String(ns % 1e3).padStart(3, '0')}`;
-const nameOf = (vertex: number, nRanks: number): string =>
-  vertex < nRanks ? `rank ${vertex}` : `switch ${vertex - nRanks}`;
+const vertexName = ({ network: { shape }, nameOf }: TracedMessages, vertex: number): string =>
+  vertex < shape.nRanks ? `rank ${vertex}` : (nameOf?.(vertex) ?? `switch ${vertex - shape.nRanks}`);
 
 /** Names of processes and lines, which Perfetto sorts by number. */
-function* namesOf(network: Network): Generator<object, void, void> {
-  const { shape, from, outStart } = network;
+function* namesOf(messages: TracedMessages): Generator<object, void, void> {
+  const { from, outStart } = messages.network;
   for (let vertex = 0; vertex < outStart.length - 1; vertex++) {
-    yield { ph: 'M', pid: vertex, name: 'process_name', args: { name: nameOf(vertex, shape.nRanks) } };
+    yield { ph: 'M', pid: vertex, name: 'process_name', args: { name: vertexName(messages, vertex) } };
     yield { ph: 'M', pid: vertex, name: 'process_sort_index', args: { sort_index: vertex } };
   }
-  for (let link = 0; link < from.length; link++) yield trackName(network, link, 0);
+  for (let link = 0; link < from.length; link++) yield trackName(messages, link, 0);
 }
 
-function trackName({ shape, from, to }: Network, link: number, track: number): object {
-  const name = `to ${nameOf(to[link], shape.nRanks)}${track > 0 ? ` (${track + 1})` : ''}`;
+function trackName(messages: TracedMessages, link: number, track: number): object {
+  const { shape, from, to } = messages.network;
+  const name = `to ${vertexName(messages, to[link])}${track > 0 ? ` (${track + 1})` : ''}`;
   return { ph: 'M', pid: from[link], tid: track * shape.nLinks + link + 1, name: 'thread_name', args: { name } };
 }
 

@@ -19,6 +19,7 @@ import { pointTimeline } from './collective/point-timeline.ts';
 import { pointTraffic } from './collective/point-traffic.ts';
 import { valueHistories } from './debug/value-histories.ts';
 import { createExpansion } from './expand.ts';
+import { type ExplainOptions, explainPoint } from './explain/explain-point.ts';
 import type { Prepared } from './prepare.ts';
 import { pretrainingTimeline } from './pretrain/pretraining-timeline.ts';
 import { createPointRunner } from './run-point.ts';
@@ -37,11 +38,22 @@ export class PointError extends Error {}
  */
 export function pointAnswer(
   experiment: Experiment,
-  { axes, file, wantsTraffic, valuesOf, lines }: PointQuestion,
+  { axes, file, wantsTraffic, valuesOf, lines, explains, topologyLines }: PointQuestion,
   catalog: Catalog,
+  onProgress?: ExplainOptions['onProgress'],
 ): Iterable<string> {
   const spec = specAt(experiment, axes);
   if (valuesOf !== undefined) return [`${JSON.stringify(bodyValues(experiment, axes, valuesOf, catalog))}\n`];
+  if (explains) {
+    if (!isOperation('allreduce', spec)) throw new PointError('only the time of one collective can be explained');
+    const explained = explainPoint(catalog, spec, {
+      lines: topologyLines,
+      isDrawn: explains === 'withNetwork',
+      onProgress,
+    });
+    if (!explained.ok) throw new PointError(explained.failure.message);
+    return [`${JSON.stringify(explained.value)}\n`];
+  }
   if (wantsTraffic) {
     const counted = trafficOf(spec, catalog);
     if (!counted.ok) throw new PointError(counted.failure.message);

@@ -249,6 +249,7 @@ ${compiled(LIBRARY, 'process.argv[2]', "'extend'")}.commandLine(__dirname);`),
     entryPoints: [
       { in: 'client/webview/main.ts', out: 'webview' },
       { in: 'client/webview/panel.css', out: 'webview' },
+      { in: 'client/webview/explanation/main.ts', out: 'explanation' },
     ],
     outdir: 'dist',
   },

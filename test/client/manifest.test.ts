@@ -123,7 +123,7 @@ describe('package', () => {
     const allowed = readFileSync('.vscodeignore', 'utf8').split('\n');
     for (const name of outside) assert.ok(!allowed.includes(`!dist/${name}`), name);
     assert.ok(names.length >= 5, names.join());
-    for (const name of [...names, 'webview.js', 'webview.css', 'network.js', 'network.css'])
+    for (const name of [...names, 'webview.js', 'explanation.js', 'webview.css', 'network.js', 'network.css'])
       assert.ok(allowed.includes(`!dist/${name}`), name);
   });
 

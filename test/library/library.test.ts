@@ -9,7 +9,7 @@ import { HANG_LIMIT } from '../hang-limit.ts';
 import { itLong, sample } from '../size.ts';
 
 const library = bundle('library.cjs');
-let { chartSvg, check, formatQuantity, run, SynclineError, sweep } = {} as typeof import('syncline');
+let { chartSvg, check, explain, formatQuantity, run, SynclineError, sweep } = {} as typeof import('syncline');
 
 const SWEEP = `experiment long {
   allreduce 1 MiB on ring(n, bandwidth: 1 GB/s) using ring
@@ -18,7 +18,17 @@ const SWEEP = `experiment long {
 
 describe('the library', () => {
   before(async () => {
-    ({ chartSvg, check, formatQuantity, run, SynclineError, sweep } = await import('syncline'));
+    ({ chartSvg, check, explain, formatQuantity, run, SynclineError, sweep } = await import('syncline'));
+  });
+
+  itLong('explains a point with progress, and can be cancelled', async () => {
+    const counts: number[] = [];
+    const { points } = await explain(SWEEP, { point: 2, onProgress: ({ done }) => counts.push(done) });
+    assert.deepEqual([points[0].axes, points[0].limitingLinks[0].bytes], [{ n: 4 }, 1.5 * 2 ** 20]);
+    assert.equal(counts[0], 0);
+    const abort = new AbortController();
+    const cancelled = explain(SWEEP, { point: 1990, signal: abort.signal, onProgress: () => abort.abort() });
+    await assert.rejects(cancelled, { name: 'AbortError' });
   });
 
   itLong('runs parameters that are named like properties of objects', async () => {

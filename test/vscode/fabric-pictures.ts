@@ -49,7 +49,7 @@ try {
   ]);
   await showTimeline();
   await panel.getByLabel('Lines').selectOption('rank');
-  await panel.locator('.point').evaluate((point) => point.scrollIntoView());
+  await panel.locator('.point-timelines').evaluate((point) => point.scrollIntoView());
   await shoot('fault');
 } finally {
   await browser.close();

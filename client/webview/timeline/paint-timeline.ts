@@ -1,20 +1,18 @@
 /** Paints the visible bars of a timeline and its axis, and finds the bar at a place. */
+
 import type { Timeline } from '../../../runtime/api/point-details.ts';
 import { axisFormat } from '../../../runtime/base/units/axis-format.ts';
 import { linearTicks } from '../../../runtime/base/units/ticks.ts';
-import { readTheme } from '../theme.ts';
+import { TRANSFER_COLOURS } from '../../../runtime/charts/network/transfer-colours.ts';
+import { readTheme, type Theme } from '../theme.ts';
+import type { Row } from './timeline-rows.ts';
 import { firstAfter, type TimelineView } from './timeline-view.ts';
 
 /** px of a line, and of the axis below the lines. */
 export const LINE = 18;
 export const FOOT = 24;
-
-/** The bars of a line, in ascending order of their ends. */
-export interface Row {
-  readonly name: string;
-  readonly bars: readonly number[];
-  readonly ends: readonly number[];
-}
+/** px for the utilization between the name of a link and its bars. */
+export const PERCENT_WIDTH = 42;
 
 /** What a timeline shows; lengths in px. */
 export interface TimelinePlot {
@@ -32,8 +30,9 @@ export interface TimelinePlot {
 }
 
 /** Indices of the palette. */
-export const INKS = { first: 0, second: 2, gap: 4 } as const;
-export const BAND_INK = 1;
+export const inksOf = ({ name }: Timeline['bars']): Readonly<Record<'first' | 'second' | 'gap', number>> =>
+  name ? { first: 0, second: 2, gap: 4 } : { first: TRANSFER_COLOURS.adds, second: TRANSFER_COLOURS.copies, gap: 4 };
+export const BAND_INK = 3;
 export const BAND_OPACITY = 0.25;
 /** px. An outline would hide a narrower bar. */
 const LEAST_OUTLINED = 4;
@@ -41,6 +40,7 @@ const LEAST_OUTLINED = 4;
 export function paintTimeline(canvas: HTMLCanvasElement, plot: TimelinePlot): void {
   const { bars, bands, critical, nWaiting, rows, seen, width, height, left } = plot;
   const theme = readTheme();
+  const inks = inksOf(bars);
   const ratio = window.devicePixelRatio || 1;
   canvas.width = Math.round(width * ratio);
   canvas.height = Math.round(height * ratio);
@@ -66,9 +66,9 @@ export function paintTimeline(canvas: HTMLCanvasElement, plot: TimelinePlot): vo
       context.fillRect(0, y, width, LINE);
       context.globalAlpha = 1;
     }
-    const { bars: own, ends, name } = rows[row];
+    const { bars: own, ends, thickness, isLimiting } = rows[row];
     if (row < nWaiting) {
-      context.fillStyle = theme.palette[INKS.gap];
+      context.fillStyle = theme.palette[inks.gap];
       for (const [from, to] of gapsOf(own, bars, seen))
         context.fillRect(xOf(from), y + 6, (to - from) * scale, LINE - 12);
     }
@@ -83,12 +83,12 @@ export function paintTimeline(canvas: HTMLCanvasElement, plot: TimelinePlot): vo
       drawnTo = to;
       const size = Math.max(0.75, to - from - (to - from > 4 ? 1 : 0));
       const isWaiting = bars.isWaiting?.[bar];
-      const inset = isWaiting ? 6 : 3;
-      const ink = isWaiting ? INKS.gap : bars.isCopy[bar] ? INKS.second : INKS.first;
+      const inset = isWaiting ? 6 : (LINE - Math.max(1, Math.round(thickness * (LINE - 6)))) / 2;
+      const ink = isWaiting ? inks.gap : bars.isCopy[bar] ? inks.second : inks.first;
       // The overhead of a library carries no chunks.
       context.fillStyle = bars.count[bar] === 0 ? theme.faint : theme.palette[ink];
-      context.globalAlpha = isCritical || bars.isWaiting ? 1 : 0.6;
-      context.fillRect(from, y + inset, size, LINE - 2 * inset);
+      context.globalAlpha = isCritical || isLimiting || bars.isWaiting ? 1 : 0.6;
+      context.fillRect(from, Math.round(y + inset), size, LINE - 2 * inset);
       context.globalAlpha = 1;
       if (isCritical && (size >= LEAST_OUTLINED || nWaiting === 0)) {
         context.strokeStyle = theme.foreground;
@@ -96,10 +96,7 @@ export function paintTimeline(canvas: HTMLCanvasElement, plot: TimelinePlot): vo
         context.strokeRect(from, y + 2.5, size, LINE - 5);
       }
     }
-    context.clearRect(0, y, x0 - 2, LINE);
-    context.fillStyle = theme.faint;
-    context.textAlign = 'right';
-    context.fillText(name, x0 - 8, y + LINE / 2, x0 - 10);
+    paintName(context, rows[row], x0, y, theme);
   }
   for (const { start, end } of bands) {
     const [from, to] = [Math.max(x0, xOf(start)), Math.min(width, xOf(end))];
@@ -128,6 +125,35 @@ export function paintTimeline(canvas: HTMLCanvasElement, plot: TimelinePlot): vo
     if (x < width - 20) context.fillText(`${labels[i]}${format.title.replace(/^.*\[(.*)\]$/, ' $1')}`, x, bottom + 14);
   }
   context.stroke();
+}
+
+function paintName(
+  context: CanvasRenderingContext2D,
+  { name, utilization, isLimiting }: Row,
+  left: number,
+  top: number,
+  theme: Theme,
+): void {
+  context.save();
+  context.clearRect(0, top, left - 2, LINE);
+  context.fillStyle = isLimiting ? theme.foreground : theme.faint;
+  context.textAlign = 'right';
+  if (isLimiting) {
+    context.font = `bold ${context.font}`;
+    context.fillRect(0, top, 3, LINE);
+  }
+  const right = left - 8 - (utilization === undefined ? 0 : PERCENT_WIDTH);
+  context.fillText(name, right, top + LINE / 2, right - 6);
+  if (utilization !== undefined) {
+    const percent = Math.round(100 * utilization);
+    context.fillText(
+      `${percent === 0 && utilization > 0 ? '<1' : percent} %`,
+      left - 6,
+      top + LINE / 2,
+      PERCENT_WIDTH - 4,
+    );
+  }
+  context.restore();
 }
 
 /** The visible times between the bars of a row. */
@@ -159,17 +185,4 @@ export function barAt(
   const place = firstAfter(row.ends, at - 2 * perPixel, 0, row.bars.length);
   const bar = row.bars[place];
   return bar !== undefined && bars.start[bar] <= at + 2 * perPixel ? bar : undefined;
-}
-
-export function rowsBy({ lines, bars }: Timeline, by: 'link' | 'rank'): readonly Row[] {
-  const found = new Map<string, number[]>();
-  for (const { name, from } of lines) found.set(by === 'link' ? name : from, []);
-  for (const [bar, line] of bars.line.entries()) {
-    found.get(by === 'link' ? lines[line].name : lines[line].from)?.push(bar);
-  }
-  return [...found].flatMap(([name, own]) => {
-    if (own.length === 0) return [];
-    if (by === 'rank') own.sort((a, b) => bars.end[a] - bars.end[b]);
-    return [{ name, bars: own, ends: own.map((bar) => bars.end[bar]) }];
-  });
 }

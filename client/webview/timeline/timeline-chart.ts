@@ -1,8 +1,9 @@
 /**
- * The timeline of messages: a line per link or rank, a bar per message, with the critical path outlined. Painted on a
- * canvas, because there can be 100,000 bars.
+ * The timeline of messages: a line per link or rank, a bar per message, with its limiting links or its critical path
+ * highlighted. Painted on a canvas, because there can be 100,000 bars.
  */
 
+import type { LinkEnds } from '../../../runtime/api/explanation.ts';
 import type { Timeline } from '../../../runtime/api/point-details.ts';
 import { formatQuantity } from '../../../runtime/base/units/format.ts';
 import { element } from '../element.ts';
@@ -12,18 +13,33 @@ import {
   BAND_OPACITY,
   barAt,
   FOOT,
-  INKS,
+  inksOf,
   LINE,
+  PERCENT_WIDTH,
   paintTimeline,
-  rowsBy,
   type TimelinePlot,
 } from './paint-timeline.ts';
 import { followGestures } from './timeline-gestures.ts';
+import { rowsBy } from './timeline-rows.ts';
 import { type Extent, moved, type TimelineView, wholeView } from './timeline-view.ts';
 
 export interface TimelineChart {
   readonly element: HTMLElement;
   restyle(): void;
+  highlight(links: readonly LinkEnds[]): void;
+  showRange(range: Pick<TimelineView, 'from' | 'to'>): void;
+}
+
+/** What the timeline of a collective adds. It may share its time axis with another one. */
+export interface LinkTimeline {
+  /** Precedes the summary, unless it is empty. */
+  readonly name: string;
+  /** The end of the axis, in s. */
+  readonly time: number;
+  readonly maxLines?: number;
+  onMove(view: TimelineView): void;
+  /** The name of a line was clicked. */
+  onPickLine(name: string): void;
 }
 
 /** What the timeline of a training run adds. */
@@ -36,15 +52,15 @@ export interface TimelineExtras {
 
 const MOST_HEIGHT = 520;
 
-export function createTimelineChart(timeline: Timeline, extras?: TimelineExtras): TimelineChart {
-  const { bars, time } = timeline;
+export function createTimelineChart(timeline: Timeline, extras?: TimelineExtras, links?: LinkTimeline): TimelineChart {
+  const { bars, time, nMessages } = timeline;
   const critical = new Set(timeline.critical);
   const canvas = element('canvas', { 'aria-hidden': 'true' });
   const tip = element('div', { class: 'tip', role: 'status', hidden: true });
   const plot = element('div', { class: 'timeline', role: 'application', tabindex: 0 }, canvas, tip);
   plot.setAttribute(
     'aria-label',
-    `Timeline of ${timeline.title}: ${extras ? timeline.note : `${bars.line.length} messages over ${timeline.lines.length} links in ${formatQuantity(time, 's')}.`} Arrow keys move, plus and minus zoom, 0 shows all.`,
+    `Timeline of ${timeline.title}: ${extras ? timeline.note : `${nMessages ?? bars.line.length} messages over ${timeline.lines.length} links in ${formatQuantity(time, 's')}.`} Arrow keys move, plus and minus zoom, 0 shows all.`,
   );
   const by = element(
     'select',
@@ -54,8 +70,6 @@ export function createTimelineChart(timeline: Timeline, extras?: TimelineExtras)
   );
   const close = element('button', { type: 'button', class: 'action' }, 'Show all');
   const path = element('button', { type: 'button', class: 'action' }, 'Follow the critical path');
-  const what = bars.name ? 'parts' : 'messages';
-  const summary = `${bars.line.length} ${what} in ${formatQuantity(time, 's')}; ${timeline.critical.length} of them, outlined, decide the time.`;
   const key = element('div', { class: 'levels' });
   const root = element(
     'div',
@@ -63,7 +77,12 @@ export function createTimelineChart(timeline: Timeline, extras?: TimelineExtras)
     element(
       'div',
       { class: 'timeline-head' },
-      element('p', { class: 'detail' }, timeline.note ?? summary),
+      element(
+        'p',
+        { class: 'detail' },
+        ...(links?.name ? [element('b', {}, `${links.name}: `)] : []),
+        summaryOf(timeline),
+      ),
       ...(extras?.controls ?? []),
       by,
       path,
@@ -75,13 +94,14 @@ export function createTimelineChart(timeline: Timeline, extras?: TimelineExtras)
   path.hidden = timeline.critical.length === 0;
   by.hidden = bars.name !== undefined;
   let rows = rowsBy(timeline, 'link');
+  let limiting: readonly LinkEnds[] = [];
   let view: TimelineView | undefined;
   let step = 0;
   let frame = 0;
 
-  const height = () => Math.min(MOST_HEIGHT, rows.length * LINE + FOOT);
-  const extent = (): Extent => ({ time, nLines: rows.length, nSeen: (height() - FOOT) / LINE });
-  const left = () => Math.min(170, plot.clientWidth / 4);
+  const height = () => Math.min(MOST_HEIGHT, Math.min(rows.length, links?.maxLines ?? Infinity) * LINE + FOOT);
+  const extent = (): Extent => ({ time: links?.time ?? time, nLines: rows.length, nSeen: (height() - FOOT) / LINE });
+  const left = () => Math.min(170, plot.clientWidth / 4) + (links ? PERCENT_WIDTH : 0);
   const seen = (): TimelineView => view ?? wholeView(extent());
   const shown = (): TimelinePlot => ({
     bars,
@@ -95,10 +115,17 @@ export function createTimelineChart(timeline: Timeline, extras?: TimelineExtras)
     height: height(),
     left: left(),
   });
-  const change = (next: TimelineView) => {
+  const setView = (next: TimelineView) => {
     view = next;
     cancelAnimationFrame(frame);
     frame = requestAnimationFrame(draw);
+  };
+  const change = (next: TimelineView) => {
+    setView(next);
+    links?.onMove(next);
+  };
+  const regroup = () => {
+    rows = rowsBy(timeline, by.value === 'rank' ? 'rank' : 'link', limiting);
   };
 
   function draw(): void {
@@ -106,6 +133,13 @@ export function createTimelineChart(timeline: Timeline, extras?: TimelineExtras)
     plot.style.height = `${height()}px`;
     paintTimeline(canvas, shown());
     key.replaceChildren(...legendOf(timeline), ...(timeline.bands ?? []).map(legendOfBand));
+    if (!links) return;
+    const hints = [
+      '% and bar area: utilization',
+      limiting.length > 0 && 'bold: limiting',
+      extent().nSeen < rows.length && `scroll for all ${rows.length} lines`,
+    ];
+    key.append(element('span', { class: 'detail' }, hints.filter(Boolean).join('; ')));
   }
 
   function showTip(bar: number | undefined, x: number, y: number): void {
@@ -120,10 +154,12 @@ export function createTimelineChart(timeline: Timeline, extras?: TimelineExtras)
   const onClick = (x: number, y: number) => {
     const bar = barAt(shown(), x, y);
     if (bar !== undefined) extras?.onClick(bar);
+    const row = rows[Math.floor(seen().top + y / LINE)];
+    if (row && x < left() && y < height() - FOOT) links?.onPickLine(row.name);
   };
   followGestures(plot, { view: seen, extent, left, change, onPoint, onClick, onLeave: () => showTip(undefined, 0, 0) });
   by.addEventListener('change', () => {
-    rows = rowsBy(timeline, by.value === 'rank' ? 'rank' : 'link');
+    regroup();
     change(wholeView(extent()));
   });
   close.addEventListener('click', () => change(wholeView(extent())));
@@ -137,16 +173,33 @@ export function createTimelineChart(timeline: Timeline, extras?: TimelineExtras)
     showTip(bar, left() + (plot.clientWidth - left()) / 2, (row - (view?.top ?? 0)) * LINE);
   });
   new ResizeObserver(draw).observe(plot);
-  return { element: root, restyle: draw };
+  return {
+    element: root,
+    restyle: draw,
+    highlight(next) {
+      limiting = next;
+      regroup();
+      draw();
+    },
+    showRange: ({ from, to }) => setView({ ...seen(), from, to }),
+  };
+}
+
+function summaryOf({ note, nMessages, bars, critical, time }: Timeline): string {
+  if (note) return note;
+  const duration = formatQuantity(time, 's');
+  if (nMessages !== undefined) return `${nMessages} ${nMessages === 1 ? 'message' : 'messages'} in ${duration}.`;
+  return `${bars.line.length} parts in ${duration}; ${critical.length} of them, outlined, decide the time.`;
 }
 
 function legendOf({ legend, bars }: Timeline): readonly HTMLElement[] {
-  const names: Partial<Record<keyof typeof INKS, string>> =
+  const inks = inksOf(bars);
+  const names: Partial<Record<keyof typeof inks, string>> =
     legend ?? (bars.name ? {} : { first: 'adds', second: 'copies' });
   const { palette } = readTheme();
   return (['first', 'second', 'gap'] as const).flatMap((ink) => {
     const sample = element('span', { class: 'sample' });
-    sample.style.background = palette[INKS[ink]];
+    sample.style.background = palette[inks[ink]];
     return names[ink] === undefined ? [] : [element('span', { class: 'level' }, sample, names[ink])];
   });
 }

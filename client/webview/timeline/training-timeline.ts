@@ -12,7 +12,7 @@ export interface TrainingTimelineActions {
 export function createTrainingTimeline(
   timelines: readonly TrainingTimeline[],
   { onReveal, onSave }: TrainingTimelineActions,
-): TimelineChart {
+): Pick<TimelineChart, 'element' | 'restyle'> {
   const options = timelines.map(({ title }, index) => element('option', { value: String(index) }, title));
   const which = element('select', { 'aria-label': 'Steps of the timeline' }, ...options);
   const save = element('button', { type: 'button', class: 'action' }, 'Save for Perfetto');

@@ -14,8 +14,17 @@ export function networkPlot(
   network: RecordedNetwork & { readonly title: string },
   values?: readonly number[],
 ): NetworkPlot {
-  const { title, nRanks, nSwitches, ends, classes, directions, grid, groups, order } = network;
+  const { title, nRanks, nSwitches, ends, classes, directions, switchNames, grid, groups, order } = network;
   const key = JSON.stringify([nRanks, nSwitches, ends, grid, groups, order]);
   const points = layouts.get(key, () => settledLayout(network).map(([x, y]) => [rounded(x), rounded(y)]));
-  return { title, nRanks, ends, classes, ...(directions && { directions }), points, ...(values && { values }) };
+  return {
+    title,
+    nRanks,
+    ends,
+    classes,
+    ...(directions && { directions }),
+    ...(switchNames && { switchNames }),
+    points,
+    ...(values && { values }),
+  };
 }

@@ -1,4 +1,5 @@
 /** Draws the networks of a chart side by side, below their legend. The panel and all files use these shapes. */
+
 import type { NetworkPlot } from '../../api/network-picture.ts';
 import type { NetworksModel } from '../../api/report.ts';
 import { type ColourScale, colourScale } from '../drawing/colour-scale.ts';
@@ -16,6 +17,7 @@ import {
 } from '../drawing/shape.ts';
 import { wrappedText } from '../drawing/wrapped-text.ts';
 import { type FittedNetwork, fitNetwork } from './fit-network.ts';
+import { switchLabels } from './switch-labels.ts';
 
 type Texts = Pick<Plot, 'measure' | 'line'>;
 
@@ -29,21 +31,42 @@ const IDLE: Stroke = { ink: 'faint', width: 0.6, dash: [2, 2] };
 /** Thin lines at the start of the ramp would vanish against the background. */
 const shade = (share: number): Ink => ({ value: 0.15 + (0.85 * Math.round(share * N_SHADES)) / N_SHADES });
 
-export function networkShapes(model: NetworksModel, width: number, texts: Texts): Drawing {
+export interface MarkedCable {
+  readonly plot: NetworkPlot;
+  readonly vertices: readonly number[];
+}
+
+export interface NetworkOptions {
+  /** px of one network. */
+  readonly minWidth?: number;
+  readonly maxHeight?: number;
+  /** The colour scale reaches at least this value. */
+  readonly fullScale?: number;
+  readonly marked?: MarkedCable;
+}
+
+export function networkShapes(
+  model: NetworksModel,
+  width: number,
+  texts: Texts,
+  options: NetworkOptions = {},
+): Drawing {
+  const { minWidth = PLOT.minWidth, maxHeight = PLOT.maxHeight, fullScale, marked } = options;
   const { plots } = model;
   if (plots.length === 0) return { width, height: 0, shapes: [] };
-  const { strokeOf, entries } = cableStyle(model, texts);
+  const { strokeOf, entries } = cableStyle(model, texts, fullScale);
   const vertices = [legendEntry('rank', rankMarker([10, 0], 4), texts)];
   if (plots.some(({ points, nRanks }) => points.length > nRanks))
     vertices.push(legendEntry('switch', switchMarker([10, 0], 4), texts));
   const legend = inRows([...vertices, ...entries], width);
 
-  const nColumns = facetColumns(plots.length, width / PLOT.minWidth);
+  const nColumns = facetColumns(plots.length, width / minWidth);
   const plotWidth = Math.floor((width - (nColumns - 1) * PLOT.gap) / nColumns);
   const titles = plots.map(({ title }) => wrappedText(title, plotWidth - PLOT.gap, texts.measure));
-  const top = texts.line * Math.max(...titles.map(({ length }) => length));
+  const nameRows = plots.some(({ switchNames }) => switchNames) ? 1 : 0;
+  const top = texts.line * (nameRows + Math.max(...titles.map(({ length }) => length)));
   const drawings = plots.map((plot, i): Drawing => {
-    const fitted = fitNetwork(plot, { x: 0, y: top, width: plotWidth, height: PLOT.maxHeight });
+    const fitted = fitNetwork(plot, { x: 0, y: top, width: plotWidth, height: maxHeight });
     const title = titles[i].map(
       (text, row): Shape => ({
         text,
@@ -53,7 +76,13 @@ export function networkShapes(model: NetworksModel, width: number, texts: Texts)
         isBold: true,
       }),
     );
-    return { width: plotWidth, height: top + fitted.height, shapes: [...title, ...plotShapes(plot, fitted, strokeOf)] };
+    const shapes = [
+      ...title,
+      ...(marked?.plot === plot ? cableMark(marked, fitted) : []),
+      ...plotShapes(plot, fitted, strokeOf),
+      ...switchLabels(plot, fitted.points, plotWidth, texts),
+    ];
+    return { width: plotWidth, height: top + fitted.height + nameRows * texts.line, shapes };
   });
   return inRows([legend, ...drawings], width);
 }
@@ -63,12 +92,15 @@ interface CableStyle {
   readonly entries: readonly Drawing[];
 }
 
-function cableStyle({ plots, value }: NetworksModel, texts: Texts): CableStyle {
+function cableStyle({ plots, value }: NetworksModel, texts: Texts, fullScale: number | undefined): CableStyle {
   const entryOf = (label: string, stroke: Stroke): Drawing =>
     legendEntry(label, segment([0, 0], [15, 0], stroke), texts);
   if (value) {
     const cells = plots.map(({ values = [] }) => values);
-    const scale = colourScale({ value: { ...value, limits: { min: 0 } }, cells });
+    const scale = colourScale({
+      value: { ...value, limits: { min: 0 } },
+      cells: fullScale ? [...cells, [fullScale]] : cells,
+    });
     return {
       strokeOf: ({ values }, cable) => {
         const share = values?.[cable] && scale.share(values[cable]);
@@ -106,6 +138,17 @@ function plotShapes(
   return [
     ...[...paths.values()].sort((a, b) => a.stroke.width - b.stroke.width),
     ...points.map((at, vertex) => (vertex < plot.nRanks ? rankMarker : switchMarker)(at, radius)),
+  ];
+}
+
+/** An outline below the cable, which keeps its colour. */
+function cableMark({ plot: { ends }, vertices }: MarkedCable, { cables }: FittedNetwork): readonly Shape[] {
+  const lines = cables.filter(
+    (_, cable) => vertices.includes(ends[2 * cable]) && vertices.includes(ends[2 * cable + 1]),
+  );
+  return [
+    { lines, stroke: { ink: { series: 4 }, width: 10 } },
+    { lines, stroke: { ink: 'background', width: 5 } },
   ];
 }
 

@@ -54,8 +54,10 @@ function cableTable({ plots, value }: NetworksModel): ChartTable {
   const labels = ['plot', 'from', 'to', 'class', ...(hasOneWay ? ['one-way'] : [])];
   return {
     columns: [...labels.map((label) => ({ label })), ...(value ? [columnOf(value)] : [])],
-    rows: plots.flatMap(({ title, nRanks, ends, classes, directions, values }) => {
-      const names = ends.map((vertex) => (vertex < nRanks ? `rank ${vertex}` : `switch ${vertex - nRanks}`));
+    rows: plots.flatMap(({ title, nRanks, ends, classes, directions, switchNames, values }) => {
+      const names = ends.map((vertex) =>
+        vertex < nRanks ? `rank ${vertex}` : (switchNames?.[vertex - nRanks] ?? `switch ${vertex - nRanks}`),
+      );
       return classes.map((name, c) => {
         const direction = directions?.[c] ?? 0;
         const pair = names.slice(2 * c, 2 * c + 2);

@@ -20,6 +20,8 @@ export interface ShortWayRequest {
   readonly groups?: RankGroups;
   /** Whether the line names an engine, which then runs as long as it can. */
   readonly hasEngine: boolean;
+  /** Replaces values of the topology's cluster. */
+  readonly changed?: Partial<Cluster>;
 }
 
 export interface ShortWay {
@@ -35,9 +37,10 @@ export interface ShortWay {
 export function shortWayOf(request: ShortWayRequest, catalog: Catalog): ShortWay | undefined {
   const { topology, algorithm, message, groups, hasEngine } = request;
   const { descriptor, values } = algorithm;
-  const whole =
+  const written =
     (descriptor.onCluster || descriptor.candidatesOnCluster) && topology.descriptor.cluster?.(topology.values);
-  if (!whole) return undefined;
+  if (!written) return undefined;
+  const whole = request.changed ? { ...written, ...request.changed } : written;
   const shape = topology.descriptor.shape(topology.values);
   const { cluster, isAligned } = groups ? clusterOfGroup(whole, groups) : { cluster: whole, isAligned: true };
   const nInGroup = cluster.nodes * cluster.gpus;

@@ -1,5 +1,7 @@
 /** Answers a question about a point, but gives up on a training that would keep the user waiting unasked. */
+
 import type { Catalog } from '../../api/descriptor.ts';
+import type { ExplanationProgress } from '../../api/explanation.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { PointQuestion, SlowReplay } from '../../api/point-details.ts';
 import { formatDuration } from '../../base/units/time-left.ts';
@@ -17,8 +19,9 @@ export function answerInTime(
   question: PointQuestion,
   catalog: Catalog,
   clock: { now(): number },
+  onProgress?: (progress: ExplanationProgress) => void,
 ): Iterable<string> {
-  if (question.replay !== 'ifQuick') return pointAnswer(experiment, question, catalog);
+  if (question.explains || question.replay !== 'ifQuick') return pointAnswer(experiment, question, catalog, onProgress);
   let first: { readonly at: number; readonly share: number } | undefined;
   let slow: SlowReplay | undefined;
   onStepProgress({

@@ -25,6 +25,10 @@ const questionSchema: v.GenericSchema<unknown, { question: PointQuestion }> = v.
     wantsTraffic: v.exactOptional(v.boolean()),
     valuesOf: v.exactOptional(v.string()),
     lines: v.exactOptional(valuesByName(v.array(v.number()))),
+    explains: v.exactOptional(v.picklist(['withNetwork', 'withoutNetwork'])),
+    topologyLines: v.exactOptional(
+      valuesByName(v.object({ file: v.exactOptional(v.string()), statements: v.array(v.number()) })),
+    ),
   }),
 });
 
@@ -40,7 +44,9 @@ async function main(text: string): Promise<void> {
   connectTorch(torch);
   await loadLargeFiles(experiment);
   const catalog = plugins.length > 0 ? (await loadKinds(plugins, UNWATCHED)).catalog : builtinCatalog;
-  for (const piece of answerInTime(experiment, question, catalog, performance)) {
+  for (const piece of answerInTime(experiment, question, catalog, performance, (progress) =>
+    process.send?.({ progress }),
+  )) {
     if (!answers.write(piece)) await once(answers, 'drain');
   }
 }

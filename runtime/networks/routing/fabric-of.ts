@@ -45,7 +45,7 @@ export const hasLayers = ({ vertices, faults, routing }: Fabric): boolean =>
   vertices !== undefined || faults.length > 0 || routing !== undefined;
 
 /** The topology among the arguments of a wrapper. */
-const innerTopology = ({ values }: Topology): Topology | undefined =>
+export const innerTopology = ({ values }: Topology): Topology | undefined =>
   Object.values(values).find(
     (value): value is Topology =>
       typeof value === 'object' && 'descriptor' in value && value.descriptor.category === 'topology',
@@ -89,4 +89,13 @@ export function vertexNames(topology: Topology): (vertex: number) => string {
   const { nRanks } = descriptor.shape(values);
   return (vertex) =>
     descriptor.vertexName?.(values, vertex) ?? (vertex < nRanks ? `rank ${vertex}` : `switch ${vertex - nRanks}`);
+}
+
+/** The name of each switch; `undefined` if the topology gives none. */
+export function switchNames(topology: Topology): readonly string[] | undefined {
+  const { descriptor, values } = topology;
+  const { nRanks, nSwitches } = descriptor.shape(values);
+  if (nSwitches === 0 || descriptor.vertexName?.(values, nRanks) === undefined) return undefined;
+  const nameOf = vertexNames(topology);
+  return Array.from({ length: nSwitches }, (_, index) => nameOf(nRanks + index));
 }

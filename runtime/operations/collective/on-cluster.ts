@@ -29,8 +29,11 @@ type Request = Pick<
   'size' | 'topology' | 'algorithm' | 'engine' | 'collective' | 'imbalance' | 'groups'
 >;
 
-/** `undefined` if the messages are to be simulated, which also reports what is wrong with the request. */
-export function runOnCluster(catalog: Catalog, given: Request): RunOnCluster | undefined {
+/**
+ * `undefined` if the messages are to be simulated, which also reports what is wrong with the request. `changed` replaces
+ * values of the topology's cluster.
+ */
+export function runOnCluster(catalog: Catalog, given: Request, changed?: Partial<Cluster>): RunOnCluster | undefined {
   if (!descriptorIn('topology', given.topology, catalog)?.cluster) return undefined;
   const request = withoutDoubleCosts(catalog, given);
   const { size, collective = 'allReduce', imbalance = 1, groups } = request;
@@ -47,7 +50,10 @@ export function runOnCluster(catalog: Catalog, given: Request): RunOnCluster | u
 
   const hasEngine = !engine.value.descriptor.isDefault;
   const message = { collective, size, imbalance };
-  const way = shortWayOf({ topology: topology.value, algorithm: algorithm.value, message, groups, hasEngine }, catalog);
+  const way = shortWayOf(
+    { topology: topology.value, algorithm: algorithm.value, message, groups, hasEngine, changed },
+    catalog,
+  );
   if (!way || unfitImbalance(imbalance, way.cluster.nodes * way.cluster.gpus)) return undefined;
   const run = fastestOf(way.runs);
   const [name, unused] = [request.algorithm.label, request.engine.label];

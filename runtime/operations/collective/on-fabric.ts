@@ -98,10 +98,9 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
     const others = all
       .slice(1)
       .map(({ job, size }, i) => ({ job: jobs[i + 1].candidate.protocol ? pipelined(job) : job, size }));
-    const scheduleWith = (neighbors: readonly SizedJob[]) =>
+    const scheduleWith = (neighbors: readonly SizedJob[], around = { cables, faults }) =>
       scheduleOnFabric(catalog, jobs[0], all[0].job, routing, {
-        cables,
-        faults,
+        ...around,
         ...(jobs.length > 1 && { neighbors }),
       });
     const runWith = (neighbors: readonly SizedJob[]): PointResult => {
@@ -112,7 +111,12 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
       const schedule = scheduleWith(others);
       return schedule.ok ? collective.traced(candidate, schedule.value) : schedule;
     };
-    return { all, traced, together: () => runWith(others), alone: () => runWith([]) };
+    const timeWith: Winner['timeWith'] = (change) => {
+      const shared = { ...cables, interfaces: change.interfaces ?? cables.interfaces };
+      const schedule = scheduleWith(others, { cables: shared, faults: change.withoutFaults ? [] : faults });
+      return schedule.ok ? collective.timeWith(change, candidate, schedule.value) : schedule;
+    };
+    return { all, traced, timeWith, together: () => runWith(others), alone: () => runWith([]) };
   }
 
   /** s without collisions; `undefined` if the engine or the size does not allow that run. */
@@ -133,12 +137,15 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
     const { jobs, routing, faults } = setup;
     const [{ collective, candidate, runnable, job, cables, fabric }] = jobs;
     const { isChosen } = collective;
-    const { all, traced, together, alone } = routed(setup, seeded(catalog, routing, spec.seed));
+    const { all, traced, timeWith, together, alone } = routed(setup, seeded(catalog, routing, spec.seed));
     onWinner?.({
       ...candidate,
       isChosen,
       isClosedForm: false,
+      collective,
+      candidate,
       traced,
+      timeWith,
       onFabric: { fabric, network: collective.network, cables, faults, jobs: all },
     });
     const result = together();

@@ -16,7 +16,8 @@ import { analyticTrace } from '../../engines/run-trace.ts';
 import { type Arranged, inverse } from '../../networks/arrange/arrange.ts';
 import { vertexNames } from '../../networks/routing/fabric-of.ts';
 import { failed, failureOf } from '../point-result.ts';
-import { type Prepared, prepareNetwork } from '../prepare.ts';
+import { type Prepared, prepareKind } from '../prepare.ts';
+import { countLinkUse } from './link-use.ts';
 import type { Winner } from './prepare-collective.ts';
 import { createAllReduceRunner } from './run-all-reduce.ts';
 
@@ -28,33 +29,40 @@ export interface PointMessages extends TracedMessages {
   readonly title: string;
   /** Why the simulated messages were scaled to the time of the row; absent if they were not. */
   readonly whyScaled?: string;
-  /** On a fabric: the names of the vertices in the whole network, and its faults. */
-  readonly nameOf?: (vertex: number) => string;
+  /** On a fabric, vertices have their names in the whole network. */
+  nameOf(vertex: number): string;
+  /** Per link; see `LinkUse`. */
+  utilization(): Float64Array | undefined;
+  /** The faults of a fabric. */
   readonly bands?: Timeline['bands'];
 }
 
 export function pointMessages(catalog: Catalog, spec: AllReduceSpec): Prepared<PointMessages> {
   try {
     let winner: Winner | undefined;
-    const result = createAllReduceRunner(catalog)(spec, (found) => {
+    const result = createAllReduceRunner(catalog, { hasLinkBusy: true })(spec, (found) => {
       winner = found;
     });
     if (!result.ok) return result;
     if (!winner) throw new Error('expected the algorithm that ran');
-    return messagesOf(catalog, spec, winner, result.metrics.time ?? 0);
+    return messagesOf(catalog, spec, winner, result.metrics.time ?? 0, result.linkBusy?.());
   } catch (error) {
     return failed(failureOf(error));
   }
 }
 
-function messagesOf(catalog: Catalog, spec: AllReduceSpec, winner: Winner, time: number): Prepared<PointMessages> {
+function messagesOf(
+  catalog: Catalog,
+  spec: AllReduceSpec,
+  winner: Winner,
+  time: number,
+  linkBusy: Float64Array | undefined,
+): Prepared<PointMessages> {
   const traced = winner.traced();
   if (!traced.ok) return traced;
   const { onFabric } = winner;
-  const ofFile: Prepared<Network> = onFabric
-    ? { ok: true, value: onFabric.network }
-    : prepareNetwork(catalog, spec.topology);
-  if (!ofFile.ok) return ofFile;
+  const topology = prepareKind(catalog, 'topology', spec.topology);
+  if (!topology.ok) return topology;
   const { run, order, runnable, size } = traced.value;
   const written = runnable.written();
   const trace = run.trace ?? analyticTrace(order.network, written, size);
@@ -71,7 +79,9 @@ function messagesOf(catalog: Catalog, spec: AllReduceSpec, winner: Winner, time:
       size,
       nChunks: written.nChunks,
       transfers: transfersOfFile(written.transfers, order),
-      network: networkOfFile(trace, order, ofFile.value, scale),
+      network: networkOfFile(trace, order, winner.collective.network, scale),
+      nameOf: vertexNames(topology.value),
+      utilization: () => countLinkUse(winner, time, linkBusy).utilization,
       replay: (onHold) =>
         trace.replay((link, transfer, start, end) =>
           onHold(order.links?.[link] ?? link, transfer, overhead + scale * start, overhead + scale * end),

@@ -2,6 +2,7 @@
  * The network and the proved schedule of one point, for views of its messages. If the algorithm selects among several, it is the one that
  * ran.
  */
+
 import type { Catalog } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
@@ -10,6 +11,7 @@ import { withDelegate } from '../../bodies/with-delegate.ts';
 import { checkScheduleSize } from '../../collectives/schedule/size-limit.ts';
 import { arranged, withBandwidths } from '../../networks/arrange/arrange.ts';
 import { inNumbersOfFile } from '../../networks/arrange/renumber-schedule.ts';
+import { switchNames } from '../../networks/routing/fabric-of.ts';
 import { failed } from '../point-result.ts';
 import { bytesOfChunks, type Prepared, prepareKind, prepareNetwork, prepareSchedule } from '../prepare.ts';
 import { chooseLanes } from './choose-lanes.ts';
@@ -27,6 +29,7 @@ export interface PointSchedule {
   readonly schedule: Schedule;
   /** B, all chunks together. */
   readonly size: number;
+  readonly switchNames?: readonly string[];
 }
 
 export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<PointSchedule> {
@@ -52,11 +55,13 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
   if (tooLarge) return failed(tooLarge);
   const onLanes = spec.routes ? schedule.value : chooseLanes(schedule.value, order.network);
   const actual = planned === written.value || job.vertices ? network : withBandwidths(network, written.value.bandwidth);
+  const kind = prepareKind(catalog, 'topology', topology);
   const name = label ?? algorithm.label;
   return {
     ok: true,
     value: {
       algorithm: name,
+      switchNames: kind.ok ? switchNames(kind.value) : undefined,
       title: `${name} on ${topology.label}`,
       network: job.vertices ? written.value : (protocol?.on(actual) ?? actual),
       schedule: inNumbersOfFile(inNumbersOfFile(onLanes, order), job),

@@ -1,12 +1,13 @@
 /** What one point sends over each cable of its network, with the algorithm that it chose and the time of its engine. */
-import { infoOf } from '../../api/collective.ts';
 
+import { infoOf } from '../../api/collective.ts';
 import type { Catalog } from '../../api/descriptor.ts';
+import type { Network } from '../../api/network.ts';
 import type { PointTraffic } from '../../api/point-details.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { countTraffic } from '../../collectives/schedule/cable-traffic.ts';
 
-import { cablesOf, MOST_DRAWN_LINKS } from '../../networks/routing/cables.ts';
+import { cablesOf, MOST_DRAWN_LINKS, sumPerSide } from '../../networks/routing/cables.ts';
 import { fabricOf, hasLayers, vertexNames } from '../../networks/routing/fabric-of.ts';
 import { pictureOfNetwork } from '../../networks/routing/picture-of.ts';
 
@@ -24,7 +25,10 @@ export function pointTraffic(catalog: Catalog, spec: AllReduceSpec): Prepared<Po
   const kind = prepareKind(catalog, 'topology', topology);
   const isOnFabric = routes || beside || messages || (kind.ok && hasLayers(fabricOf(kind.value)));
   const winners: Winner[] = [];
-  const run = createAllReduceRunner(catalog)(spec, isOnFabric ? (winner) => winners.push(winner) : undefined);
+  const run = createAllReduceRunner(catalog, { hasLinkBusy: true })(
+    spec,
+    isOnFabric ? (winner) => winners.push(winner) : undefined,
+  );
   if (!run.ok) return run;
   const ran = {
     topology,
@@ -46,7 +50,12 @@ export function pointTraffic(catalog: Catalog, spec: AllReduceSpec): Prepared<Po
       ...pictureOfNetwork(fabric.cables.label, cables, vertexNames(fabric.cables)),
       ...((beside || fabric.vertices) && { jobs: named }),
     };
-    const traffic = { algorithm: beside ? 'all jobs' : label, ...fabricTraffic(onFabric) };
+    const busy = onFabric.faults.length > 0 && ran.time > 0 && run.linkBusy?.();
+    const traffic = {
+      algorithm: beside ? 'all jobs' : label,
+      ...fabricTraffic(onFabric),
+      ...(busy && { utilization: utilizationPerSide(cables, busy, ran.time) }),
+    };
     return { ok: true, value: { ...ran, size: jobs[0].size, ends: picture.ends, traffic, picture } };
   }
   const found = pointSchedule(catalog, spec);
@@ -57,4 +66,15 @@ export function pointTraffic(catalog: Catalog, spec: AllReduceSpec): Prepared<Po
   while (!counted.done) counted = counting.next();
   const traffic = { algorithm, load: counted.value };
   return { ok: true, value: { ...ran, size, ends: cablesOf(network).columns.ends, traffic } };
+}
+
+/** `busy` has the busy time of each link. Parallel links are weighted by their bandwidth. */
+function utilizationPerSide(network: Network, busy: Float64Array, time: number): readonly number[] {
+  const cables = cablesOf(network);
+  const capacity = sumPerSide(cables, network.bandwidth);
+  const used = sumPerSide(
+    cables,
+    busy.map((seconds, link) => seconds * network.bandwidth[link]),
+  );
+  return Array.from(used, (bytes, side) => bytes && bytes / capacity[side] / time);
 }

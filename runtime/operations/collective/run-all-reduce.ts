@@ -50,6 +50,11 @@ export function createAllReduceRunner(catalog: Catalog, options?: CollectiveOpti
     return routing?.ok === true && network?.ok === true && leavesNoChoice(network.value, routing.value.descriptor);
   };
 
+  const isTooLargeToList = ({ topology }: AllReduceSpec): boolean => {
+    const kind = prepareKind(catalog, 'topology', topology);
+    return kind.ok && kind.value.descriptor.shape(kind.value.values).nRanks > (options?.maxListedRanks ?? Infinity);
+  };
+
   const run: AllReduceRunner = (spec, onWinner) => {
     const { size, routes, beside, messages } = spec;
     if (!Number.isFinite(size) || size < 0) {
@@ -62,7 +67,7 @@ export function createAllReduceRunner(catalog: Catalog, options?: CollectiveOpti
     if (routes || beside || messages) return fabrics.run(spec, onWinner);
     const computed = byClosedForm(spec);
     // Who asks for the winner needs its messages.
-    if (computed && !onWinner) return computed;
+    if (computed && (!onWinner || isTooLargeToList(spec))) return computed;
     if (fabrics.hasLayers(spec.topology)) return fabrics.run(spec, onWinner);
     const prepared = collectives.prepare(spec);
     if (!prepared.ok) return prepared;
@@ -71,7 +76,15 @@ export function createAllReduceRunner(catalog: Catalog, options?: CollectiveOpti
       computed?.ok && candidates.find((one) => !isChosen || (one.label ?? one.algorithm.label) === computed.chosen);
     const { result, candidate } = computed && ofClosedForm ? { result: computed, candidate: ofClosedForm } : fastest();
     if (!candidate) return result;
-    onWinner?.({ ...candidate, isChosen, isClosedForm: computed !== undefined, traced: () => traced(candidate) });
+    onWinner?.({
+      ...candidate,
+      isChosen,
+      isClosedForm: computed !== undefined,
+      collective: prepared.value,
+      candidate,
+      traced: () => traced(candidate),
+      timeWith: (change) => prepared.value.timeWith(change, candidate),
+    });
     if (computed || !result.ok) return computed ?? result;
     const runnable = runnableOf(candidate);
     const on = network.isMerged ? network : orderOf(candidate).network;

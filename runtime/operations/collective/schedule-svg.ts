@@ -2,11 +2,14 @@
  * Plays a schedule as an animated SVG for slides and pages: in each step, chunks move along the links, and ranks fill with colour as their
  * chunks become the sum of all ranks. Browsers, and slides that are pages, play it in a loop; other programs show the network.
  */
+
 import type { Network } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { escapeMarkup, px, tag } from '../../base/text/markup.ts';
+import { COLOURS as PALETTE } from '../../charts/files/file-colours.ts';
 import { fitNetwork } from '../../charts/network/fit-network.ts';
 import { settledLayout } from '../../charts/network/layout/place-network.ts';
+import { TRANSFER_COLOURS } from '../../charts/network/transfer-colours.ts';
 import { createLinksOf } from '../../collectives/schedule/cable-traffic.ts';
 import { cablesOf } from '../../networks/routing/cables.ts';
 import { pictureOfNetwork } from '../../networks/routing/picture-of.ts';
@@ -25,7 +28,13 @@ const REST = 2;
 const SIZE = 640;
 const MARGIN = 48;
 const RADIUS = 15;
-const COLOURS = { adds: '#d95f02', copies: '#1b78b6', done: '#2a9a4a', link: '#bbb', text: '#333' };
+const COLOURS = {
+  adds: PALETTE[TRANSFER_COLOURS.adds],
+  copies: PALETTE[TRANSFER_COLOURS.copies],
+  done: '#2a9a4a',
+  link: '#bbb',
+  text: '#333',
+};
 
 type Point = readonly [x: number, y: number];
 
@@ -38,7 +47,12 @@ interface Message {
 }
 
 /** `undefined` if there are too many ranks or messages. */
-export function scheduleSvg(network: Network, schedule: Schedule, title: string): string | undefined {
+export function scheduleSvg(
+  network: Network,
+  schedule: Schedule,
+  title: string,
+  switchNames: readonly string[] = [],
+): string | undefined {
   const { nRanks, nSteps, stepsPerPhase } = schedule;
   if (nRanks > MOST_RANKS) return undefined;
   const picture = pictureOfNetwork(title, network);
@@ -110,8 +124,21 @@ export function scheduleSvg(network: Network, schedule: Schedule, title: string)
     return tag('polyline', { points: way.join(' '), fill: 'none', stroke: COLOURS.link });
   });
   const vertices = points.map(([x, y], vertex) => {
-    if (vertex >= nRanks)
-      return tag('rect', { x: x - 10, y: y - 10, width: 20, height: 20, rx: 3, fill: '#fff', stroke: COLOURS.text });
+    if (vertex >= nRanks) {
+      const box = tag('rect', {
+        x: x - 10,
+        y: y - 10,
+        width: 20,
+        height: 20,
+        rx: 3,
+        fill: '#fff',
+        stroke: COLOURS.text,
+      });
+      const name = switchNames[vertex - nRanks];
+      return name
+        ? box + tag('text', { x, y: y - 14, 'text-anchor': 'middle', 'font-size': 11 }, escapeMarkup(name))
+        : box;
+    }
     const opacities = shares.map((all) => px(all[vertex]));
     const filled = timed(
       'fill-opacity',

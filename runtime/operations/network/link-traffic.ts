@@ -58,7 +58,7 @@ export function createTrafficCounter(catalog: Catalog): (spec: AllReduceSpec) =>
   };
 }
 
-function trafficOnFabric(
+export function trafficOnFabric(
   { cables, faults, jobs }: NonNullable<Winner['onFabric']>,
   time: number,
 ): Prepared<LinkTraffic> {

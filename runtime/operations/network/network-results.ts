@@ -71,7 +71,8 @@ export function createNetworkResults(
     if (traffic) additions.push(bytesPerClass(traffic));
     if (needsTraffic && isOperation('step', spec)) additions.push(bytesOfStep(spec));
     if (detail) {
-      const { descriptor, values } = withAllSwitches(fabricOf(topology.value).cables);
+      const cables = withAllSwitches(fabricOf(topology.value).cables);
+      const { descriptor, values } = cables;
       const sent = detail === 'traffic' && traffic?.ok ? traffic.value : undefined;
       additions.push(
         descriptor.shape(values).nLinks > MAX_RECORDED_LINKS
@@ -81,6 +82,7 @@ export function createNetworkResults(
                 sent?.network ?? descriptor.build(values),
                 sent?.bytes,
                 (isOperation('train', spec) ? result.metrics.elapsedTime : result.metrics.time) ?? 0,
+                cables,
               ),
             },
       );

@@ -1,13 +1,21 @@
 /** Converts a network, and optionally its traffic, to the form in which a record keeps it for charts. */
+import type { BoundKind, TopologyDescriptor } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
 import type { CableSpeed, RecordedNetwork } from '../../api/network-picture.ts';
 import { cableClasses, cablesOf, placesOf, sumPerSide } from '../../networks/routing/cables.ts';
+import { switchNames } from '../../networks/routing/fabric-of.ts';
 
 /** Directed links. Every point stores its network, and a still drawing with more is unreadable. */
 export const MAX_RECORDED_LINKS = 40_000;
 
-/** `bytes` are per link, and `time` is the duration of the run in s. */
-export function recordedNetwork(network: Network, bytes?: Float64Array, time = 0): RecordedNetwork {
+/** `bytes` are per link, and `time` is the duration of the run in s. `topology` names the switches. */
+export function recordedNetwork(
+  network: Network,
+  bytes?: Float64Array,
+  time = 0,
+  topology?: BoundKind<TopologyDescriptor>,
+): RecordedNetwork {
+  const names = topology && switchNames(topology);
   const { nRanks, nSwitches } = network.shape;
   const cables = cablesOf(network);
   const { ends, speedOf, speeds } = cables.columns;
@@ -19,6 +27,7 @@ export function recordedNetwork(network: Network, bytes?: Float64Array, time = 0
     classes,
     ...(directions.some(Boolean) && { directions }),
     nSwitches,
+    ...(names?.length === nSwitches && { switchNames: names }),
     ...placesOf(network),
   };
   if (!bytes) return recorded;

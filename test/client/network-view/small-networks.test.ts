@@ -1,9 +1,9 @@
 /** Small networks are drawn with every cable visible from end to end. */
 
 import assert from 'node:assert/strict';
-import { nameSides } from '../../../client/network-view/name-sides.ts';
 import { placeNetwork } from '../../../runtime/charts/network/layout/place-network.ts';
 import type { Point } from '../../../runtime/charts/network/layout/points.ts';
+import { nameSides } from '../../../runtime/charts/network/name-sides.ts';
 import { pictureOfTopology } from './picture-of-topology.ts';
 
 function distance([x, y]: Point, [ax, ay]: Point, [bx, by]: Point): number {

@@ -37,15 +37,12 @@ describe('the timeline of a point and its row', () => {
     it(`agree with \`fidelity ${engine}\`, without scaling`, async () => {
       for (const algorithm of sample(['ring', 'halvingDoubling', 'direct', 'doubleBinaryTree', 'multitree'], 5)) {
         const { timeline } = await opened(`allreduce 64 KiB on ${TORUS} using ${algorithm}\n  fidelity ${engine}`);
-        const { time, bars, critical, note = '' } = timeline;
+        const { time, bars, note = '' } = timeline;
         assert.doesNotMatch(note, /scaled/);
         // The last message leaves its link one latency before it arrives, and `packet` then adds it up.
         const rest = time - lastEnd(timeline) - (engine === 'ncclCosts' ? 0 : 2e-6);
         assert.ok(Math.abs(rest) < (engine === 'packet' ? 1e-7 : 1e-12), `${algorithm}: ${rest}`);
-        assert.ok(
-          bars.start[critical[0]] < 1e-7,
-          `${algorithm}: the critical path begins at ${bars.start[critical[0]]}`,
-        );
+        assert.ok(Math.min(...bars.start) < 1e-7, `${algorithm}: the first bar begins at ${Math.min(...bars.start)}`);
       }
     });
   }

@@ -24,6 +24,7 @@ export function fabricPanels(page: Page, workbench: Workbench, folder: string) {
     async showTimeline(): Promise<void> {
       await panel.locator('.figures tbody button').first().click();
       await panel.locator('.point .timeline').waitFor();
+      await panel.locator('.explanation-text').waitFor();
     },
     /** The experiment must have a `routes` line. */
     async showNetwork(): Promise<void> {

@@ -170,6 +170,7 @@ export async function checkPoint(host: PanelHost, after: string, column: string)
   await point.locator(PLOTS).or(question).first().waitFor();
   if (await question.isVisible()) await point.getByRole('button', { name: 'Start the replay' }).click();
   await point.locator(PLOTS).first().waitFor();
+  await point.locator('.explaining').waitFor({ state: 'hidden' });
   const place = (await point.locator('h2').first().textContent()) ?? '';
   if (await point.getByText('Unfinished:').count()) {
     await checkViews(host, after);

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { rowsBy } from '../../../../client/webview/timeline/timeline-rows.ts';
 import { createAnalyzer } from '../../../../language/analyze.ts';
 import type { Timeline } from '../../../../runtime/api/point-details.ts';
 import type { AllReduceSpec, StepSpec, TrainSpec } from '../../../../runtime/api/run.ts';
@@ -26,30 +27,36 @@ async function timelineOf(sentence: string): Promise<Timeline> {
 
 describe('timeline of a point', () => {
   it('of a ring has 2 (n - 1) messages one after the other, which take the time of the run', async () => {
-    const { bars, critical, time } = await timelineOf(
-      'allreduce 1 MB on ring(8, bandwidth: 1 GB/s, latency: 1 us) using ring',
-    );
+    const { bars, time } = await timelineOf('allreduce 1 MB on ring(8, bandwidth: 1 GB/s, latency: 1 us) using ring');
     assert.equal(bars.line.length, 8 * 14);
-    assert.equal(critical.length, 14);
-    const busy = critical.reduce((sum, bar) => sum + bars.end[bar] - bars.start[bar], 0);
+    const own = [...bars.line.keys()].filter((bar) => bars.line[bar] === bars.line[0]);
+    assert.equal(own.length, 14);
+    const busy = own.reduce((sum, bar) => sum + bars.end[bar] - bars.start[bar], 0);
     assert.ok(Math.abs(time - busy - 14e-6) < 1e-12, `${time} ${busy}`);
   });
 
-  it('has no overlapping messages on a line, and a critical path from 0 with increasing times', async () => {
+  it('counts a message once, and draws the lines of a slowed path as thin as they are used', async () => {
+    const timeline = await timelineOf(
+      'sendrecv [(0, 2, 1 MB), (1, 2, 1 MB)] on switched(3, bandwidth: 1 GB/s, latency: 0 s) using direct',
+    );
+    assert.deepEqual([timeline.nMessages, timeline.bars.line.length, timeline.critical], [2, 4, []]);
+    const rows = rowsBy(timeline, 'link', [{ from: 'switch 0', to: 'rank 2' }]);
+    assert.deepEqual(
+      rows.map(({ name, utilization, thickness }) => `${name} ${utilization?.toFixed(2)} ${thickness.toFixed(2)}`),
+      ['switch 0 to rank 2 1.00 1.00', 'rank 0 to switch 0 0.50 0.50', 'rank 1 to switch 0 0.50 0.50'],
+    );
+  });
+
+  it('has no overlapping messages on a line, and lasts from 0 to the end of the run', async () => {
     for (const algorithm of ['multitree', 'ring2d', 'halvingDoubling']) {
-      const { bars, critical, time } = await timelineOf(
+      const { bars, time } = await timelineOf(
         `allreduce 64 KiB on torus(4, 4, bandwidth: 16 GB/s, latency: 150 ns) using ${algorithm}\n  fidelity analytic`,
       );
       bars.line.forEach((line, bar) => {
         assert.ok(line !== bars.line[bar - 1] || bars.start[bar] >= bars.end[bar - 1] - 1e-15);
       });
-      assert.equal(bars.start[critical[0]], 0, algorithm);
-      const starts = critical.map((bar) => bars.start[bar]);
-      assert.deepEqual(
-        starts,
-        [...new Set(starts)].sort((a, b) => a - b),
-      );
-      assert.ok(Math.abs(bars.end[critical[critical.length - 1]] + 150e-9 - time) < 1e-12, algorithm);
+      assert.equal(Math.min(...bars.start), 0, algorithm);
+      assert.ok(Math.abs(Math.max(...bars.end) + 150e-9 - time) < 1e-12, algorithm);
     }
   });
 });

@@ -1,6 +1,6 @@
 /** Chooses the side of each vertex on which its name covers no cable and no other vertex. */
-import { neighboursOf } from '../../runtime/charts/network/layout/graph.ts';
-import type { Point } from '../../runtime/charts/network/layout/points.ts';
+import { neighboursOf } from './layout/graph.ts';
+import type { Point } from './layout/points.ts';
 
 /** Directions in the order of preference: below, above, right, left. */
 const SIDES: readonly Point[] = [

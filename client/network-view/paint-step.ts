@@ -1,0 +1,121 @@
+/** Paints a step of a played schedule on its network. */
+import { pointOn } from '../../runtime/charts/network/cable-paths.ts';
+import { TRANSFER_COLOURS } from '../../runtime/charts/network/transfer-colours.ts';
+import type { Theme } from '../webview/theme.ts';
+import { addCable } from './add-cable.ts';
+import { type Brush, isNode, NODE_RADIUS, RANK_RADIUS } from './brush.ts';
+import type { Frame } from './frame.ts';
+import type { Scene } from './scene.ts';
+
+/** px of a cable with one transfer, and at most. */
+const CABLE_WIDTH = { single: 3, max: 9 } as const;
+/** More counts would hide the network. */
+const MAX_COUNTS = 32;
+/** Chunks on the same cable are drawn side by side, up to this number. */
+const MAX_ABREAST = 4;
+
+/** Draws the cables in use, in one colour for reductions and another for copies. Shared ones have an outline. */
+export function paintWays(
+  { context, theme, k }: Brush,
+  { points, bendBetween }: Scene,
+  { transfers, route, shared = [] }: Frame,
+): void {
+  context.strokeStyle = theme.foreground;
+  for (const {
+    way: [from, to],
+    count,
+  } of shared) {
+    const outline = new Path2D();
+    addCable(outline, points[from], points[to], bendBetween(from, to));
+    context.lineWidth = Math.min(CABLE_WIDTH.max, CABLE_WIDTH.single + 1.5 * count) / k;
+    context.stroke(outline);
+  }
+  const whole = new Path2D();
+  for (const way of route) {
+    for (let i = 1; i < way.length; i++)
+      addCable(whole, points[way[i - 1]], points[way[i]], bendBetween(way[i - 1], way[i]));
+  }
+  context.lineWidth = CABLE_WIDTH.single / k;
+  context.strokeStyle = theme.foreground;
+  context.stroke(whole);
+  const paths = [new Path2D(), new Path2D()];
+  for (const { way, adds } of transfers) {
+    for (let i = 1; i < way.length; i++)
+      addCable(paths[adds ? 0 : 1], points[way[i - 1]], points[way[i]], bendBetween(way[i - 1], way[i]));
+  }
+  context.lineWidth = CABLE_WIDTH.single / k;
+  for (const [i, path] of paths.entries()) {
+    context.strokeStyle = transferColour(theme, i === 0);
+    context.stroke(path);
+  }
+}
+
+const transferColour = (theme: Theme, adds: boolean): string =>
+  theme.palette[adds ? TRANSFER_COLOURS.adds : TRANSFER_COLOURS.copies];
+
+export function paintFinished({ context, theme, k }: Brush, { points, closed }: Scene, { finished }: Frame): void {
+  const path = new Path2D();
+  const radius = Math.max(RANK_RADIUS, 1.4 / k);
+  for (const [rank, share] of finished.entries()) {
+    if (share === 0) continue;
+    const [x, y] = points[rank];
+    if (isNode(closed, rank)) {
+      path.rect(x - NODE_RADIUS, y + NODE_RADIUS * (1 - 2 * share), 2 * NODE_RADIUS, 2 * NODE_RADIUS * share);
+      continue;
+    }
+    path.moveTo(x, y);
+    path.arc(x, y, radius, -Math.PI / 2, -Math.PI / 2 + 2 * Math.PI * share);
+    path.closePath();
+  }
+  context.fillStyle = transferColour(theme, false);
+  context.fill(path);
+}
+
+export function paintChunks(
+  { context, theme, k }: Brush,
+  { points, bendBetween }: Scene,
+  { transfers, progress }: Frame,
+): void {
+  const half = Math.max(0.13, 2 / k);
+  context.font = `${Math.min(11 / k, 0.2)}px ${theme.fontFamily}`;
+  const nAt = new Map<string, number>();
+  for (const { way, adds, label } of transfers) {
+    const along = progress === undefined ? way.length - 1.5 : Math.min(progress, 0.999) * (way.length - 1);
+    const [from, to] = [way[Math.floor(along)], way[Math.floor(along) + 1]];
+    const [middleX, middleY] = pointOn(points[from], points[to], bendBetween(from, to), along % 1);
+    const place = `${from} ${to} ${along}`;
+    const nBefore = nAt.get(place) ?? 0;
+    nAt.set(place, nBefore + 1);
+    const angle = Math.atan2(points[to][1] - points[from][1], points[to][0] - points[from][0]);
+    const offset = 2.2 * half * (nBefore % MAX_ABREAST);
+    const [x, y] = [middleX - offset * Math.sin(angle), middleY + offset * Math.cos(angle)];
+    context.fillStyle = transferColour(theme, adds);
+    context.fillRect(x - half, y - half, 2 * half, 2 * half);
+    if (k < 34) continue;
+    context.fillStyle = theme.background;
+    context.fillText(label, x, y);
+  }
+}
+
+/** Writes on shared cables how many transfers use their busier direction. */
+export function paintSharing(
+  { context, theme, k }: Brush,
+  { points, bendBetween }: Scene,
+  { shared = [] }: Frame,
+): void {
+  context.font = `bold ${12 / k}px ${theme.fontFamily}`;
+  context.textAlign = 'center';
+  context.textBaseline = 'middle';
+  context.lineWidth = 5 / k;
+  context.strokeStyle = theme.background;
+  context.fillStyle = theme.foreground;
+  const labeled = new Set<string>();
+  for (const { way, count } of shared) {
+    const [from, to] = way.toSorted((a, b) => a - b);
+    if (labeled.size === MAX_COUNTS || labeled.has(`${from} ${to}`)) continue;
+    labeled.add(`${from} ${to}`);
+    const [x, y] = pointOn(points[from], points[to], bendBetween(from, to), 0.35);
+    context.strokeText(`×${count}`, x, y);
+    context.fillText(`×${count}`, x, y);
+  }
+}

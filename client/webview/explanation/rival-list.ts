@@ -1,0 +1,47 @@
+/** The list from which a second point is chosen, and the names that tell two points apart. */
+import type { ExperimentReport } from '../../../runtime/api/report.ts';
+import { cellText } from '../../../runtime/charts/tables/seed-means.ts';
+import { type AxisText, distinctName } from '../../../runtime/report/explanation/comparison-text.ts';
+import { element } from '../element.ts';
+import type { Row } from '../table/row-of-point.ts';
+
+const MAX_OFFERED = 100;
+
+type Axes = ExperimentReport['axes'];
+
+export const countDifferences = (a: Row, b: Row, axes: Axes): number =>
+  axes.filter(({ name }) => (a[name] ?? null) !== (b[name] ?? null)).length;
+
+export function nameBeside(own: Row, other: Row, axes: Axes): string {
+  const textsOf = (row: Row): readonly AxisText[] =>
+    axes.map((axis) => ({
+      name: axis.name,
+      text: cellText(row, axis),
+      standsAlone: typeof row[axis.name] === 'string',
+    }));
+  return distinctName(textsOf(own), textsOf(other));
+}
+
+/** Offers the points that differ least from `open` first. `undefined` if there is no other point. */
+export function rivalList(
+  { rows, axes }: Pick<ExperimentReport, 'rows' | 'axes'>,
+  open: Row,
+  rival: Row | undefined,
+  onChoose: (rival: Row | undefined) => void,
+): HTMLElement | undefined {
+  const isRival = (row: Row): boolean => rival !== undefined && countDifferences(row, rival, axes) === 0;
+  const offered = rows
+    .map((row) => ({ row, distance: countDifferences(row, open, axes) }))
+    .filter(({ distance }) => distance > 0)
+    .sort((a, b) => a.distance - b.distance)
+    .filter(({ row }, index) => index < MAX_OFFERED || isRival(row));
+  if (offered.length === 0 && !rival) return undefined;
+  const list = element(
+    'select',
+    { title: 'Or hold Ctrl, Cmd or Shift, and click a second row or a second point of a chart' },
+    element('option', {}, 'no other point'),
+    ...offered.map(({ row }) => element('option', { selected: isRival(row) }, nameBeside(row, open, axes))),
+  );
+  list.addEventListener('change', () => onChoose(offered[list.selectedIndex - 1]?.row));
+  return element('label', { class: 'rival' }, 'Compare with', list);
+}

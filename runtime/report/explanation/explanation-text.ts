@@ -1,0 +1,104 @@
+/** Puts the explanation of one point into words. */
+import {
+  type CableChange,
+  type Change,
+  causesOf,
+  type Explanation,
+  isCableChange,
+  type LinkUse,
+  MIN_GAIN,
+  type UntriedChange,
+} from '../../api/explanation.ts';
+import { formatQuantity } from '../../base/units/format.ts';
+import {
+  cablesName,
+  capitalized,
+  countLinks,
+  countText,
+  NOTICEABLE,
+  percentText,
+  SETTING_WORDS,
+  timeText,
+} from './words.ts';
+
+const UNTRIED = {
+  closedForm:
+    'The time comes from a closed form for identical nodes, which plans again after each change. Changes of single cables, interfaces, reductions and lockstep cannot be tried.',
+  fittedCosts:
+    'The time includes costs that were fitted to measurements of a library. Changes of its startup time, its latencies, its reductions and the order of its messages cannot be tried.',
+  fittedNetwork: 'The network was fitted to measured times, so changes of single cables cannot be tried.',
+} as const;
+
+/** Names are in backticks. */
+export function explanationText(explanation: Explanation): string {
+  const { time, changes, idleLinks, untried } = explanation;
+  if (time === 0) return 'It takes no time.';
+  const [main, ...others] = causesOf(changes);
+  const slower = changes.filter(({ gain }) => gain <= -NOTICEABLE);
+  const nIdle = idleLinks?.length ?? 0;
+  return [
+    ...(main
+      ? mainCause(main, explanation)
+      : [`No change that was tried saves ${percentText(MIN_GAIN)} of its ${timeText(time)}.`]),
+    ...others.map((change) => `${conditionOf(change, explanation)} instead, it takes ${outcomeOf(change)}.`),
+    ...slower.map((change) => `${conditionOf(change, explanation)}, it is slower: ${outcomeOf(change)}.`),
+    ...(nIdle > 0
+      ? [`It leaves ${countText(nIdle)} of ${countText(countLinks(explanation))} directed links idle.`]
+      : []),
+    ...untried.map(untriedText),
+  ].join(' ');
+}
+
+const outcomeOf = (change: Change): string =>
+  timeText(change.time) + (isCableChange(change) && change.algorithm ? `, using \`${change.algorithm}\`` : '');
+
+function conditionOf(change: Change, explanation: Explanation): string {
+  if (!isCableChange(change)) return capitalized(SETTING_WORDS[change.kind].condition);
+  return `With ${change.kind === 'bandwidth' ? 'twice' : 'half'} the ${change.kind} of ${cablesName(change, explanation)}`;
+}
+
+function mainCause(cause: Change, explanation: Explanation): readonly string[] {
+  const outcome = `${timeText(explanation.time)} become ${outcomeOf(cause)}.`;
+  if (!isCableChange(cause))
+    return [`It is limited by ${SETTING_WORDS[cause.kind].limit}.`, `${conditionOf(cause, explanation)}, ${outcome}`];
+  const name = cablesName(cause, explanation);
+  const isSingle = cause.cables.length === 1;
+  const whose = isSingle ? 'its' : 'their';
+  const rest = otherCables(cause, explanation);
+  if (cause.kind === 'latency') {
+    const subject =
+      cause.selection === 'longest' && !isSingle ? `${capitalized(name)} limit` : `The latency of ${name} limits`;
+    return [`${subject} it.`, `With half ${whose} latency, ${outcome}`, ...rest];
+  }
+  return [
+    `${capitalized(name)} ${isSingle ? 'limits it' : 'limit it together'}.`,
+    ...traffic(explanation.limitingLinks[0], isSingle),
+    `With twice ${whose} bandwidth, ${outcome}`,
+    ...rest,
+  ];
+}
+
+function traffic(busiest: LinkUse | undefined, isSingle: boolean): readonly string[] {
+  if (!busiest?.bytes) return [];
+  const { bytes, utilization, messagesPerStep, isEveryStep } = busiest;
+  const load = `${formatQuantity(bytes, 'B')} in one direction, at ${percentText(utilization ?? 0)} utilization`;
+  const sentence = `${isSingle ? 'It' : 'The busiest one'} carries ${load}`;
+  if ((messagesPerStep ?? 0) < 2) return [`${sentence}.`];
+  const sharing = isEveryStep
+    ? `${messagesPerStep} messages share it in every step`
+    : `up to ${messagesPerStep} messages share it in a step`;
+  return [`${sentence}, and ${sharing}.`];
+}
+
+function otherCables(cause: CableChange, { changes }: Explanation): readonly string[] {
+  const all = changes.filter(isCableChange).find(({ kind, selection }) => kind === cause.kind && selection === 'all');
+  if (!all || all === cause) return [];
+  const subject = cause.kind === 'bandwidth' ? 'Doubling the other cables too' : 'Halving the other latencies too';
+  if (timeText(all.time) === timeText(cause.time)) return [`${subject} adds nothing.`];
+  return [`${subject} ${all.time > cause.time ? 'is slower:' : 'gives'} ${outcomeOf(all)}.`];
+}
+
+const untriedText = (untried: UntriedChange): string =>
+  untried.reason === 'refused'
+    ? `A change (${untried.kind}) cannot be tried: ${untried.message}.`
+    : UNTRIED[untried.reason];

@@ -1,0 +1,54 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import type { ExplainedPoints } from '../../runtime/api/explanation.ts';
+import { itLong } from '../size.ts';
+import { inFolder } from './call-cli.ts';
+
+const FILES = {
+  'a.syncline': readFileSync('examples/bottleneck.syncline', 'utf8'),
+  'hashed.syncline': `experiment e {
+  alltoall 1 MB on leafSpine(leaves: 4, ranks: 2, spines: 2, bandwidth: 1 GB/s) using direct
+  routes ecmp
+}`,
+  'train.syncline': 'experiment e { train quadratic([1]) with sgd(0.1) for 5 steps }',
+};
+
+describe('syncline explain', () => {
+  itLong('compares two points as text', () =>
+    inFolder(FILES, async ({ call }) => {
+      const { code, stdout } = await call(['explain', 'a.syncline', 'race', '--point', '1', '--point', '0']);
+      assert.equal(code, 0);
+      assert.match(stdout, /^`stride` takes 3 times as long as `ring`/);
+      assert.match(stdout, /top\[0] ↔ top\[1]: 25 GB\/s, 2 µs, 336 MiB, 100 % utilization \(a.syncline:8\)/);
+    }),
+  );
+
+  itLong('explains the run of the given seed as JSON', () =>
+    inFolder(FILES, async ({ call }) => {
+      const options = ['hashed.syncline', '--seed', '7', '--format', 'json'];
+      const { points }: ExplainedPoints = JSON.parse((await call(['explain', ...options])).stdout);
+      const [{ rows }] = [JSON.parse((await call(['run', ...options])).stdout)].flat();
+      assert.deepEqual(
+        [points[0].seed, points[0].time, points[0].lowerBound],
+        [7, rows[0].time, rows[0].timeLowerBound],
+      );
+    }),
+  );
+
+  it('says what to choose, and ends after Ctrl-C', () =>
+    inFolder(FILES, async ({ call }) => {
+      const refusals: readonly (readonly [string, RegExp])[] = [
+        ['a.syncline', /one of the experiments `race`, `idle`/],
+        ['a.syncline race', /--point 2 {2}alg = multitree/],
+        ['a.syncline race --point 3', /has 3 points/],
+        ['a.syncline race --point 0 --point 1 --point 2', /one or two points/],
+        ['train.syncline', /expected a collective/],
+      ];
+      for (const [args, message] of refusals) {
+        const { code, stderr } = await call(['explain', ...args.split(' ')]);
+        assert.equal(code, 2);
+        assert.match(stderr, message);
+      }
+      assert.equal((await call(['explain', 'a.syncline', 'idle'], { interrupt: AbortSignal.abort() })).code, 130);
+    }));
+});
