@@ -1,11 +1,12 @@
 /** Draws a bar chart as text, with horizontal bars. */
 
 import stringWidth from 'string-width';
-import type { SeriesChartModel } from '../../runtime/api/report.ts';
+import type { ChartModelAxis, SeriesChartModel } from '../../runtime/api/report.ts';
 import { axisTitle } from '../../runtime/base/units/axis-format.ts';
 import { commonUnit, formatQuantity } from '../../runtime/base/units/format.ts';
 import { drawnAxes } from '../../runtime/charts/drawing/drawn-axes.ts';
 import { isOmitted } from '../../runtime/charts/drawing/log-scale.ts';
+import { partsOf } from '../../runtime/charts/drawing/short-labels.ts';
 import type { Paint } from './inks.ts';
 
 const WIDEST = 100;
@@ -36,7 +37,7 @@ export function drawBars(model: SeriesChartModel, width: number, paint: Paint): 
     const isEmpty = points.every((point) => point.x !== group);
     const late = unreached.filter((one) => one.x === group).map((one) => one.series);
     if (isEmpty && !isSingle)
-      return [`${axisTitle(x)} = ${nameOfGroup(group)}: ${late.length > 0 ? 'not reached' : 'no value'}`];
+      return [`${headingOf(x, group, nameOfGroup(group))}: ${late.length > 0 ? 'not reached' : 'no value'}`];
     const bars = series.flatMap(({ name, points: own }, index) => {
       const point = own.find((one) => one.x === group);
       const isLate = late.includes(name);
@@ -47,7 +48,7 @@ export function drawBars(model: SeriesChartModel, width: number, paint: Paint): 
       const mark = isOmitted(point.y, y) ? ' ' : paint(bar(share(point.y) * room), index);
       return `  ${label} ${mark} ${formatQuantity(point.y, unit)}`;
     });
-    return isSingle ? bars : [`${axisTitle(x)} = ${nameOfGroup(group)}`, ...bars];
+    return isSingle ? bars : [headingOf(x, group, nameOfGroup(group)), ...bars];
   });
   return [isSingle ? `${axisTitle(y)} by ${axisTitle(x)}` : axisTitle(y), ...lines];
 }
@@ -68,3 +69,7 @@ function shares(values: readonly number[], scale: 'linear' | 'log'): (value: num
   const from = Math.log(smallest / 2);
   return (value) => (value === 0 ? 0 : (Math.log(value) - from) / (Math.log(largest) - from));
 }
+
+/** A row of coupled axes names them itself. */
+const headingOf = (x: ChartModelAxis, group: number | string, name: string): string =>
+  partsOf(String(group)).length > 1 && x.title ? name : `${axisTitle(x)} = ${name}`;

@@ -6,11 +6,13 @@ import type { Answer, ColumnStatistics, ReportColumn, SeriesChartModel } from '.
 import type { Direction } from '../../runtime/api/run.ts';
 import { composeAnswer } from '../../runtime/base/notes/answer.ts';
 import { answerNote, warningNote } from '../../runtime/base/notes/note.ts';
+import { extent } from '../../runtime/base/numbers/extent.ts';
 import { equalWithinRounding } from '../../runtime/base/numbers/rounding.ts';
 import { formatQuantity, shownUnit } from '../../runtime/base/units/format.ts';
 import { byX, scaleFor } from '../../runtime/charts/build/series.ts';
 import { pointsOfReport } from '../../runtime/charts/tables/seed-means.ts';
 import { mainMetric } from '../../runtime/host/runs/run-summary.ts';
+import { rangeOfMetric, withLimitedBand } from '../../runtime/report/band-limits.ts';
 import type { ComparedRun } from './compared-runs.ts';
 
 type Runs = readonly ComparedRun[];
@@ -72,6 +74,7 @@ export function summaryChart(runs: Runs, metricName?: string): SeriesChartModel 
     y: mean,
     ...(ci95 > 0 && { low: mean - ci95, high: mean + ci95 }),
   }));
+  const seeds = extent(ranked.flatMap(({ run }) => run.report.rows.map((row) => Number(row[name]))));
   const missing = runs.filter((run) => !ranked.some((one) => one.run === run)).map((run) => run.name);
   const hasBounds = runs.some(({ report }) => report.statistics?.some(({ bounds }) => bounds?.[name]));
   return {
@@ -88,7 +91,7 @@ export function summaryChart(runs: Runs, metricName?: string): SeriesChartModel 
       ...(better && { better }),
       ...(shownAs && { shownAs }),
     },
-    series: [{ name, points: setting ? points.sort(byX) : points }],
+    series: [withLimitedBand({ name, points: setting ? points.sort(byX) : points }, rangeOfMetric(name), seeds)],
     ...(ranked.some(({ ci95 }) => ci95 > 0) && { caption: 'Means over the seeds, with 95 % confidence intervals.' }),
     ...(missing.length > 0 && { incomplete: `Without a complete result: ${missing.join('; ')}.` }),
     ...(hasBounds && { hasBounds }),

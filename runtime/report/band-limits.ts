@@ -28,15 +28,17 @@ export function withBandLimits(
 ): ChartModel {
   if (model.kind === 'heatmap' || args.y?.is !== 'figure' || results.nRepeats < 2) return model;
   const spreads = groups.flatMap(({ samples }) => samples.flatMap(({ spread }) => spread?.y ?? []));
-  const [least, most] = extent(spreads.flatMap((spread) => [spread.min, spread.max]));
-  const [min, max] = rangeOf(results.quantities.resolve(args.y.figure.expr));
-  const series = model.series.map((one): ChartSeries => {
-    // A limit that a seed exceeds is not a limit of this metric.
-    const cutsLow = compareWithinRounding(least, min) >= 0 && one.points.some(({ low = min }) => low < min);
-    const cutsHigh = compareWithinRounding(most, max) <= 0 && one.points.some(({ high = max }) => high > max);
-    return cutsLow || cutsHigh ? { ...one, bandLimits: { ...(cutsLow && { min }), ...(cutsHigh && { max }) } } : one;
-  });
-  return { ...model, series };
+  const seeds = extent(spreads.flatMap((spread) => [spread.min, spread.max]));
+  const range = rangeOf(results.quantities.resolve(args.y.figure.expr));
+  return { ...model, series: model.series.map((one) => withLimitedBand(one, range, seeds)) };
+}
+
+/** `least` and `most` are the extreme values of single seeds. */
+export function withLimitedBand(one: ChartSeries, [min, max]: Bounds, [least, most]: Bounds): ChartSeries {
+  // A limit that a seed exceeds is not a limit of this metric.
+  const cutsLow = compareWithinRounding(least, min) >= 0 && one.points.some(({ low = min }) => low < min);
+  const cutsHigh = compareWithinRounding(most, max) <= 0 && one.points.some(({ high = max }) => high > max);
+  return cutsLow || cutsHigh ? { ...one, bandLimits: { ...(cutsLow && { min }), ...(cutsHigh && { max }) } } : one;
 }
 
 function rangeOf(expr: Expr): Bounds {
@@ -51,7 +53,7 @@ function rangeOf(expr: Expr): Bounds {
 }
 
 /** Plans do not have the records of problems and plugins. Their metrics count as non-negative until a seed is negative. */
-function rangeOfMetric(metric: string): Bounds {
+export function rangeOfMetric(metric: string): Bounds {
   const range = RECORDS.find(({ name }) => name === withoutRaw(metric))?.range;
   return range ? [range.min ?? ANY[0], range.max ?? ANY[1]] : NON_NEGATIVE;
 }
