@@ -24,6 +24,9 @@ interface Ranking {
   readonly ranked: readonly (ColumnStatistics & { readonly run: ComparedRun })[];
 }
 
+/** The names of more runs, or longer names, do not fit below vertical bars in a narrow panel. */
+const VERTICAL_BARS = { count: 4, nameLength: 32 } as const;
+
 const hasOnePoint = ({ report: { progress, searches } }: ComparedRun): boolean =>
   !searches && progress.total === (progress.seeds ?? 1);
 
@@ -75,6 +78,8 @@ export function summaryChart(runs: Runs, metricName?: string): SeriesChartModel 
     ...(ci95 > 0 && { low: mean - ci95, high: mean + ci95 }),
   }));
   const seeds = extent(ranked.flatMap(({ run }) => run.report.rows.map((row) => Number(row[name]))));
+  const isCrowded = runs.length > VERTICAL_BARS.count || runs.some((run) => run.name.length > VERTICAL_BARS.nameLength);
+  const isHorizontal = !setting && isCrowded && points.every(({ y }) => y >= 0);
   const missing = runs.filter((run) => !ranked.some((one) => one.run === run)).map((run) => run.name);
   const hasBounds = runs.some(({ report }) => report.statistics?.some(({ bounds }) => bounds?.[name]));
   return {
@@ -87,7 +92,7 @@ export function summaryChart(runs: Runs, metricName?: string): SeriesChartModel 
     y: {
       label: name,
       unit,
-      scale: scaleFor(points.map(({ y }) => y)),
+      scale: isHorizontal ? 'linear' : scaleFor(points.map(({ y }) => y)),
       ...(better && { better }),
       ...(shownAs && { shownAs }),
     },
@@ -95,6 +100,7 @@ export function summaryChart(runs: Runs, metricName?: string): SeriesChartModel 
     ...(ranked.some(({ ci95 }) => ci95 > 0) && { caption: 'Means over the seeds, with 95 % confidence intervals.' }),
     ...(missing.length > 0 && { incomplete: `Without a complete result: ${missing.join('; ')}.` }),
     ...(hasBounds && { hasBounds }),
+    ...(isHorizontal && { isStacked: true }),
     isDefault: true,
   };
 }

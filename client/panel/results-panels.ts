@@ -99,9 +99,12 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
     chart: number,
     choice: ChartChoice,
   ) {
-    const charted = chartGroups(compared)[chart];
-    const summary = !charted && !choice.x && summaryChart(compared, choice.y);
-    if (summary) return charts.draw({ id: '', report, model: summary }, chart, choice);
+    const charted = chartGroups(compared).at(chart);
+    const summary = !charted && summaryChart(compared, choice.y);
+    // For stacked bars, the panel adds a form and the first axis to the choice of another metric.
+    const isOtherMetric = choice.y && choice.kind === 'bar' && !choice.series && !choice.yScale;
+    if (summary && summary.kind === 'bar' && isOtherMetric && choice.x === summary.x.label) return summary;
+    if (summary && !choice.x) return charts.draw({ id: '', report, model: summary }, chart, choice);
     if (!charted || compared[0].place.some(({ name }) => name === choice.x))
       return charts.draw({ id: '', report }, chart, choice);
     // The runs have their own series anyway.

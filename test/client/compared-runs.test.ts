@@ -108,6 +108,7 @@ describe('the charts of a comparison', () => {
         );
         const differInRate = chosen.every((i) => i < 3) || chosen.every((i) => i === 3 || i === 4);
         assert.equal(summary.kind, differInRate ? 'line' : 'bar');
+        assert.equal(summary.isStacked ?? false, chosen.length > 4);
         const bars = compared
           .map(({ name, report }) => ({ x: name, y: Number(report.rows[0].loss) }))
           .sort((a, b) => a.y - b.y);

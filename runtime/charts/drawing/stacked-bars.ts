@@ -17,6 +17,8 @@ export interface Stack {
   readonly parts: readonly { readonly series: number; readonly value: number }[];
   readonly limits: Stack['parts'];
   readonly sum: number;
+  /** The ends of the error bar of a chart with one series; otherwise empty. */
+  readonly band: readonly number[];
 }
 
 /** One per position. */
@@ -30,7 +32,12 @@ export function stacksOf({ series }: SeriesChartModel): readonly Stack[] {
       });
     const parts = valuesOf(undefined);
     const sum = parts.reduce((all, { value }) => all + value, 0);
-    return { label: String(place), parts, limits: valuesOf('reference'), sum };
+    const { low, high } = (series.length === 1 && series[0].points.find(({ x }) => x === place)) || {};
+    const band =
+      low === undefined || high === undefined
+        ? []
+        : [Math.max(0, low), Math.min(high, series[0].bandLimits?.max ?? high)];
+    return { label: String(place), parts, limits: valuesOf('reference'), sum, band };
   });
 }
 
@@ -48,6 +55,12 @@ const GAP = 8;
 const OVERHANG = 4;
 const TICK_ROOM = 70;
 
+function errorBar([left, right]: readonly number[], y: number): readonly Shape[] {
+  const stroke = { ink: 'text', width: 1.5 } as const;
+  const caps = [left, right].map((x) => segment([x, y - OVERHANG], [x, y + OVERHANG], stroke));
+  return [segment([left, y], [right, y], stroke), ...caps];
+}
+
 export function stackedBars(
   model: SeriesChartModel,
   width: number,
@@ -56,7 +69,7 @@ export function stackedBars(
   if (model.timeline) return timelineDrawing(model, width, { measure, line });
   const stacks = stacksOf(model);
   const text = (value: number): string => formatQuantity(value, shownUnit(model.y), 3);
-  const ends = stacks.flatMap(({ sum, limits }) => [sum, ...limits.map(({ value }) => value)]);
+  const ends = stacks.flatMap(({ sum, limits, band }) => [sum, ...band, ...limits.map(({ value }) => value)]);
   const { range } = model.y;
   const [least, most] = range ?? [Math.min(0, ...ends), Math.max(0, ...ends)];
   const scale = chartScale(model.y, [least, most]);
@@ -67,7 +80,7 @@ export function stackedBars(
   const shapes: Shape[] = [];
   const boxes: StackedDrawing['parts'][number][] = [];
   let top = 0;
-  for (const { label, parts, limits, sum } of stacks) {
+  for (const { label, parts, limits, sum, band } of stacks) {
     for (const row of wrappedText(label, width, measure)) {
       shapes.push({ text: row, at: [0, top], ink: 'text' });
       top += line;
@@ -89,9 +102,10 @@ export function stackedBars(
       const stroke = { ink: 'text', width: 2, dash } as const;
       shapes.push(segment([xOf(value), top - OVERHANG], [xOf(value), top + height + OVERHANG], stroke));
     }
+    if (band.length > 0) shapes.push(...errorBar(band.map(xOf), top + height / 2));
     // The sum stands behind a limit that would cross it.
     const crossing = limits.map(({ value }) => xOf(value)).filter((x) => x < xOf(sum) + measure(text(sum)) + GAP);
-    const at = [Math.max(xOf(sum), ...crossing) + GAP / 2, top + height / 2] as const;
+    const at = [Math.max(xOf(sum), ...band.map(xOf), ...crossing) + GAP / 2, top + height / 2] as const;
     shapes.push({ text: text(sum), at, ink: 'text', baseline: 'middle' });
     top += height + GAP;
   }

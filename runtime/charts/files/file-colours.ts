@@ -19,7 +19,7 @@ export const COLOURS = [
   '#a1713f',
   '#a89a12',
   '#d926e8',
-  '#5c5cf5',
+  '#7cc400',
 ];
 
 /** Opacities of the inks that have the colour of text. */
