@@ -12,6 +12,7 @@ import { type Missing, NoValue, type PointScope } from '../base/expr/point-scope
 import { sameValue } from '../base/expr/same-value.ts';
 import { compareTolerantly } from '../base/expr/tolerant.ts';
 import { namesIn } from '../base/expr/walk.ts';
+import { equalWithinRounding } from '../base/numbers/rounding.ts';
 import type { DifferenceAt } from './seed-noise.ts';
 import { type Comparison, decidingSides, holdsFor } from './statistics/bounds.ts';
 
@@ -25,7 +26,9 @@ export type Assessment =
       readonly measured: number | null;
       /** Right side of that comparison. */
       readonly limit?: number;
-      /** The same, unless it is constant. */
+      /** Whether that comparison is exact, and its sides differ only by rounding. */
+      readonly isByRounding?: true;
+      /** Its right side, unless it is constant. */
       readonly against?: number;
       readonly unit: string;
       /** Left sides of the other comparisons of an `and` or `or`. */
@@ -178,7 +181,18 @@ function compareSides(comparison: Comparison, left: Value, right: Value): Known 
   const distance = marginOf(operator, (left - right) / scale);
   // Infinite values have no relative distance.
   const margin = Number.isNaN(distance) ? yesOrNoMargin(holds) : distance;
-  return { known: true, holds, margin, measured: Number.isFinite(left) ? left : null, limit: right, unit };
+  const byRounding = !isTolerant &&
+    left !== right &&
+    equalWithinRounding(left, right) && { isByRounding: true as const };
+  return {
+    known: true,
+    holds,
+    margin,
+    measured: Number.isFinite(left) ? left : null,
+    limit: right,
+    unit,
+    ...byRounding,
+  };
 }
 
 function marginOf(operator: BinaryOperator, above: number): number {

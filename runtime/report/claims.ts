@@ -10,7 +10,6 @@ import type { AxisValue } from '../api/run.ts';
 import type { Missing, PointScope } from '../base/expr/point-scope.ts';
 import { withTolerance } from '../base/expr/tolerant.ts';
 import { namesIn } from '../base/expr/walk.ts';
-import { equalWithinRounding } from '../base/numbers/rounding.ts';
 import { digitsBeside } from '../base/units/distinct-digits.ts';
 import { commonSystem, DIGITS, formatQuantity } from '../base/units/format.ts';
 import { type Assessment, assess, type Known, worse } from './assess.ts';
@@ -65,7 +64,7 @@ export function judge(written: Claim, results: Results, columns: readonly Column
     ...precisionOf(assessment),
     detail: [
       detail,
-      failsAsEqual(assessment) && 'both sides are equal up to rounding errors',
+      assessment.isByRounding && 'both sides are equal up to rounding errors',
       ...aboutRanges(assessment),
       ...(isUntested ? ['one seed cannot show significance'] : noise),
       bound,
@@ -96,9 +95,6 @@ function sideText(side: number, comparison: Pick<Known, 'measured' | 'limit' | '
   const { digits, shownAs } = precisionOf(comparison);
   return formatQuantity(side, shownAs ?? comparison.unit, digits);
 }
-
-const failsAsEqual = ({ holds, measured, limit = Number.NaN }: Known): boolean =>
-  !holds && measured !== null && measured !== limit && equalWithinRounding(measured, limit);
 
 function resolvedClaim(claim: Claim, { quantities }: Results): Claim {
   const { resolve, runsRead, withRawCosts } = quantities;

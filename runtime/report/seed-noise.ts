@@ -20,8 +20,9 @@ export function createDifferences(results: Results, columns: readonly Column[]):
   return (comparison, point) => {
     const seeds = results.repeatsOf(point);
     if (seeds.length < 2 || foldWithoutInterval(comparison, columns)) return undefined;
+    const subtract = comparison.isTolerant ? compareWithinRounding : (a: number, b: number): number => a - b;
     const differenceIn = (scope: Scope): number =>
-      compareWithinRounding(valueOrBound(comparison.left, scope), valueOrBound(comparison.right, scope));
+      subtract(valueOrBound(comparison.left, scope), valueOrBound(comparison.right, scope));
     const value = differenceIn(results.scopeAt(point));
     const interval = intervalByJackknife(seeds.map((repeat) => differenceIn(results.scopesWithout(repeat)(point))));
     if (!Number.isFinite(value) || !Number.isFinite(interval)) return undefined;

@@ -16,13 +16,16 @@ function areEqual(a: unknown, b: unknown): boolean {
   return typeof a === 'number' && typeof b === 'number' ? equalWithinRounding(a, b) : sameValue(a, b);
 }
 
-/** Marks all comparisons in an expression and in the functions that it calls, but not in the arguments of kinds. */
+/** The strict forms stay exact, because files have strict claims that hold by less than the tolerance. */
+const TOLERANT: ReadonlySet<BinaryOperator> = new Set(['<=', '>=', '==']);
+
+/** Marks these comparisons in an expression and in the functions that it calls, but not in the arguments of kinds. */
 export function withTolerance(expr: Expr): Expr {
   if (expr.op === 'kind') return expr;
   const inner = mapParts(expr, withTolerance);
   if (inner.op === 'apply') return { ...inner, body: withTolerance(inner.body) };
   if (inner.op === 'call' && inner.definition) return { ...inner, definition: tolerantDefinition(inner.definition) };
-  return inner.op === 'binary' && OPERATORS[inner.operator]?.isComparison ? { ...inner, isTolerant: true } : inner;
+  return inner.op === 'binary' && TOLERANT.has(inner.operator) ? { ...inner, isTolerant: true } : inner;
 }
 
 /** Compiled functions and their results are cached by the identity of their definition. */

@@ -11,7 +11,7 @@ const OPTIMAL = 'allreduce 1 MB on ring(9, bandwidth: 1 GB/s) using bidirectiona
 const FUNCTIONS = [
   'fn atMost(a: real, b: real) = a <= b',
   // Its loop is too long to be written out.
-  'fn nAbove(a: real) {\n let n = 0\n for i in 1 .. 200 {\n if a > i { n = n + 1 }\n }\n return n\n}',
+  'fn nAbove(a: real) {\n let n = 0\n for i in 1 .. 200 {\n if not (a <= i) { n = n + 1 }\n }\n return n\n}',
 ];
 
 const VERDICTS: Readonly<Record<string, boolean>> = {
@@ -19,9 +19,9 @@ const VERDICTS: Readonly<Record<string, boolean>> = {
   'time >= timeLowerBound': true,
   'efficiency == 1': true,
   '[efficiency] == [1]': true,
-  'efficiency > 1': false,
-  'efficiency != 1': false,
-  'not (efficiency > 1)': true,
+  'efficiency > 1': true,
+  'efficiency != 1': true,
+  'efficiency < 1': false,
   'efficiency <= 1 - 1e-11': false,
   'efficiency - 1 > 0': true,
   'efficiency == 1 within 0%': false,
@@ -29,14 +29,14 @@ const VERDICTS: Readonly<Record<string, boolean>> = {
   'mean(if efficiency <= 1 then 1 else 0) == 1': true,
   'atMost(efficiency, 1)': true,
   'nAbove(efficiency) == 0': true,
-  'length([i for i in 1 .. 500 if efficiency > i]) == 0': true,
+  'length([i for i in 1 .. 500 if efficiency <= i]) == 500': true,
   'time > 0 s where efficiency <= 1': true,
   '0.1 + 0.2 <= 0.3': true,
   isPossible: true,
 };
 
 describe('rounding errors', () => {
-  it('decide no claim or column', async () => {
+  it('do not decide `<=`, `>=` or `==`, and are named where they decide a strict claim', async () => {
     const claims = Object.keys(VERDICTS);
     const lines = claims.map((claim) => `expect ${claim}`);
     const { rows, expectations } = await reportOf(
@@ -47,6 +47,7 @@ describe('rounding errors', () => {
       ...lines,
     );
     assert.ok(Number(rows[0].efficiency) > 1);
+    assert.match(expectations[claims.indexOf('efficiency > 1')].detail, /rounding/);
     assert.equal(rows[0].isPossible, true);
     assert.deepEqual(Object.fromEntries(expectations.map(({ passed }, i) => [claims[i], passed])), VERDICTS);
   });
