@@ -41,6 +41,7 @@ export async function explainPoints(
   const expansion = createExpansion(experiment);
   const plan = { ...whole, experiments: [experiment] };
   const run = { plan, experiment: name, plugins: usesPlugins(plan, catalog) ? plugins.refs : [] };
+  const seedNote = showsSeed(experiment) ? ` This holds for seed ${seed}; other seeds can differ.` : '';
   const points: ExplainedPoint[] = [];
   for (const point of choosePoints(request.points, expansion, name)) {
     const axes = expansion.axesAt(point);
@@ -56,12 +57,12 @@ export async function explainPoints(
     if ('problem' in answer) return { problem: `point ${point} of \`${name}\` failed: ${answer.problem}` };
     const { explanation } = JSON.parse(new TextDecoder().decode(answer.bytes)) as ExplanationDetails;
     const label = [labelOf(expansion, point), showsSeed(experiment) && `seed = ${seed}`].filter(Boolean).join(', ');
-    points.push({ point, axes, label, seed, text: explanationText(explanation), ...explanation });
+    points.push({ point, axes, label, seed, text: explanationText(explanation) + seedNote, ...explanation });
   }
   if (points.length === 1) return { experiment: name, points };
   const texts = points.map(({ point }) => axisTexts(expansion, point));
   const [first, second] = points.map((one, i) => ({ ...one, name: distinctName(texts[i], texts[1 - i]) }));
-  return { experiment: name, comparison: comparisonText(first, second), points };
+  return { experiment: name, comparison: comparisonText(first, second) + seedNote, points };
 }
 
 function chooseCollective(all: readonly Experiment[], { experiment: name, file }: ExplainRequest): Experiment {
@@ -74,9 +75,9 @@ function chooseCollective(all: readonly Experiment[], { experiment: name, file }
   }
   if (collectives.length > 1) throw new UsageError(`name one of the experiments ${listExperiments(collectives)}`);
   const [experiment] = collectives;
-  if (experiment.search) {
+  if (experiment.search && createExpansion(experiment).nPoints > 1) {
     throw new UsageError(
-      `the points of the search \`${experiment.name}\` have no numbers; set each searched value, or open a trial in the editor`,
+      `the points of the search \`${experiment.name}\` have no numbers; set each of its axes to one value, or open a trial in the editor`,
     );
   }
   return experiment;

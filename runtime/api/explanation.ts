@@ -19,7 +19,7 @@ export interface Explanation {
   readonly untried: readonly UntriedChange[];
   /** The used links of the cause with the largest gain among changes of cables, busiest first. */
   readonly limitingLinks: readonly LinkUse[];
-  /** `null` if the traffic is unknown. */
+  /** An entry for each unused lane and direction; `null` if the traffic is unknown. */
   readonly idleLinks: readonly LinkEnds[] | null;
   readonly cables: readonly Cable[];
   /** `null` if the schedule was not built. */
@@ -35,11 +35,13 @@ export interface LinkEnds {
 
 /** One direction of a cable, with all its lanes. Unknown values are `null`. */
 export interface LinkUse extends LinkEnds {
+  readonly lanes: number;
+  readonly idleLanes: number | null;
   /** Payload of the explained collective, without other jobs. */
   readonly bytes: number | null;
   /** The fraction of the link's capacity that the payload uses during the run. */
   readonly utilization: number | null;
-  /** The largest number of messages that one step sends over one of its lanes. */
+  /** The largest number of messages that one step sends over one of its lanes, including other jobs. */
   readonly messagesPerStep: number | null;
   /** Whether every step sends that many. */
   readonly isEveryStep: boolean;
@@ -49,8 +51,6 @@ export interface LinkUse extends LinkEnds {
 export interface Cable extends LinkEnds {
   /** The numbers of `from` and `to`. Switches follow the ranks. */
   readonly vertices: readonly [number, number];
-  /** Parallel links from `from` to `to`. */
-  readonly lanes: number;
   /** Per lane and direction. */
   readonly bandwidth: number;
   readonly latency: number;

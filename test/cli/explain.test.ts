@@ -10,6 +10,11 @@ const FILES = {
   alltoall 1 MB on leafSpine(leaves: 4, ranks: 2, spines: 2, bandwidth: 1 GB/s) using direct
   routes ecmp
 }`,
+  'search.syncline': `experiment e {
+  allreduce 1 GB on ring(4, bandwidth: b) using ring
+  search b = 1 GB/s .. 20 GB/s
+  minimize time within 5 runs
+}`,
   'train.syncline': 'experiment e { train quadratic([1]) with sgd(0.1) for 5 steps }',
 };
 
@@ -35,6 +40,12 @@ describe('syncline explain', () => {
     }),
   );
 
+  itLong('explains a search whose values are set', () =>
+    inFolder(FILES, async ({ call }) => {
+      assert.match((await call(['explain', 'search.syncline', '--set', 'b=5 GB/s'])).stdout, /300 ms become 150 ms/);
+    }),
+  );
+
   it('says what to choose, and ends after Ctrl-C', () =>
     inFolder(FILES, async ({ call }) => {
       const refusals: readonly (readonly [string, RegExp])[] = [
@@ -42,6 +53,7 @@ describe('syncline explain', () => {
         ['a.syncline race', /--point 2 {2}alg = multitree/],
         ['a.syncline race --point 3', /has 3 points/],
         ['a.syncline race --point 0 --point 1 --point 2', /one or two points/],
+        ['search.syncline', /set each of its axes/],
         ['train.syncline', /expected a collective/],
       ];
       for (const [args, message] of refusals) {

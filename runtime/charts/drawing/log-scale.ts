@@ -19,6 +19,7 @@ export const isDrawn = (point: ChartPoint, { kind, x, y }: Axes): boolean =>
 export function segmentsOf(points: readonly ChartPoint[], axes: Axes): readonly (readonly ChartPoint[])[] {
   const segments: ChartPoint[][] = [[]];
   for (const point of points) {
+    if (point.followsGap) segments.push([]);
     if (isDrawn(point, axes)) segments[segments.length - 1].push(point);
     else segments.push([]);
   }

@@ -165,8 +165,14 @@ function seriesView(chart: SeriesChartModel): Specification {
   const along = isNamed ? place('x', x, hasGaps ? drawnAxes(chart).groups : undefined) : channel('x');
   // Stacked bars begin at 0, so a logarithmic scale would draw none of them.
   const up = { ...channel('y'), ...(isGrouped && y.scale === 'log' && { stack: null }) };
-  const placedRows = (one: ChartSeries): Specification[] =>
-    rowsOf(one).map((row, i) => ({ ...row, ...fieldsOf(one.points[i]) }));
+  const bySegment = points.some(({ followsGap }) => followsGap) && { detail: { field: 'segment' } };
+  const placedRows = (one: ChartSeries): Specification[] => {
+    let segment = 0;
+    return rowsOf(one).map((row, i) => {
+      if (one.points[i].followsGap) segment++;
+      return { ...row, ...fieldsOf(one.points[i]), ...(bySegment && { segment }) };
+    });
+  };
   const color = { field: 'series', type: 'nominal', title: null, sort: series.map(({ name }) => name) };
   const clip = (x.range || y.range) && { clip: true };
   const layerOf = (role: ChartSeries['role'], mark: Specification, encoding: Specification = {}): Specification[] => {
@@ -195,7 +201,7 @@ function seriesView(chart: SeriesChartModel): Specification {
             {
               data: { values: bands },
               mark: { ...(isGrouped ? { type: 'rule' } : { type: 'area', opacity: 0.2 }), ...clip },
-              encoding: { ...ends, ...beside },
+              encoding: { ...ends, ...beside, ...bySegment },
             },
           ]
         : []),
@@ -203,7 +209,7 @@ function seriesView(chart: SeriesChartModel): Specification {
       ...layerOf(
         undefined,
         { ...mark, tooltip, ...(isConnected && { point: points.length < 1000 }) },
-        { ...beside, ...area },
+        { ...beside, ...area, ...bySegment },
       ),
       ...layerOf('reference', isGrouped ? { type: 'tick', thickness: 2 } : { type: 'line', strokeDash: [6, 4] }),
       ...layerOf('measured', { type: 'point', tooltip }),

@@ -34,7 +34,6 @@ export function describeCable(links: readonly number[], context: CableContext): 
     from: nameOf(vertices[0]),
     to: nameOf(vertices[1]),
     vertices,
-    lanes: directions[0].length,
     bandwidth: network.bandwidth[first],
     latency: network.latency[first],
     links: directions.filter(({ length }) => length > 0).map((lanes) => describeDirection(lanes, context)),
@@ -49,6 +48,8 @@ function describeDirection(lanes: readonly number[], { network, use, nameOf }: C
   return {
     from: nameOf(network.from[lanes[0]]),
     to: nameOf(network.to[lanes[0]]),
+    lanes: lanes.length,
+    idleLanes: utilization ? lanes.filter((link) => utilization[link] === 0).length : null,
     bytes: bytes ? sumOf(bytes) : null,
     utilization: utilization ? sumOf(utilization) / lanes.length : null,
     messagesPerStep: most,

@@ -6,7 +6,6 @@ import {
   type Explanation,
   type ExplanationProgress,
   isCableChange,
-  type LinkUse,
   MAX_SIMULATIONS,
 } from '../../api/explanation.ts';
 import type { NetworkPlot } from '../../api/network-picture.ts';
@@ -51,9 +50,9 @@ export function explainPoint(
   const context = { network, use, nameOf: vertexNames(topology), sourceOf: linkSources(topology, network, lines) };
   const cables = baseline.value.cables.map((links) => describeCable(links, context));
   const limiting = causesOf(changes).find(isCableChange)?.cables ?? [];
-  const hasPayload = use.utilization?.some((share) => share > 0);
-  const isIdle = (link: LinkUse): boolean => (hasPayload ? link.utilization : link.messagesPerStep) === 0;
-  const idle = cables.flatMap(({ links }) => links.filter(isIdle));
+  const idle = cables
+    .flatMap(({ links }) => links)
+    .flatMap(({ from, to, idleLanes }) => Array.from({ length: idleLanes ?? 0 }, () => ({ from, to })));
   const isFitted = (['algorithm', 'engine'] as const).some(
     (category) => descriptorIn(category, spec[category], catalog)?.hasLibraryCosts,
   );
@@ -66,9 +65,9 @@ export function explainPoint(
     changes,
     untried: [...baseline.value.untried, ...(isFitted ? [{ reason: 'fittedCosts' } as const] : []), ...untried],
     limitingLinks: limiting
-      .flatMap((cable) => cables[cable].links.filter((link) => !isIdle(link)))
+      .flatMap((cable) => cables[cable].links.filter(({ utilization }) => utilization !== 0))
       .sort((a, b) => (b.utilization ?? 0) - (a.utilization ?? 0)),
-    idleLinks: use.utilization ? idle.map(({ from, to }) => ({ from, to })) : null,
+    idleLinks: use.utilization ? idle : null,
     nSteps,
     nSimulations,
     cables,

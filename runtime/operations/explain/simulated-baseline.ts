@@ -32,9 +32,7 @@ export function simulatedBaseline(
     ? linkTimes(network, onFabric.jobs)
     : use.bytes?.map((bytes, link) => bytes / network.bandwidth[link]);
   const busy = linkBusy.map((own, link) => Math.max(own, ofPayload?.[link] ?? 0));
-  const hasPayload = busy.some((time) => time > 0);
-  const isUsed = (link: number): boolean => (hasPayload ? busy[link] > 0 : use.messagesPerStep?.[link] !== 0);
-  const used = [...cables.keys()].filter((cable) => cables[cable].some(isUsed));
+  const used = [...cables.keys()].filter((cable) => cables[cable].some((link) => busy[link] > 0));
 
   const trialOf = (set: CableSet): Trial => ({
     change: set,

@@ -9,6 +9,7 @@ import {
   maxUtilization,
   percentText,
   SETTING_WORDS,
+  shortName,
   timeText,
 } from './words.ts';
 
@@ -48,13 +49,32 @@ export function comparisonText(first: NamedExplanation, second: NamedExplanation
   const [slow, fast] = first.time > second.time ? [first, second] : [second, first];
   if (fast.time === 0) return `${nameOf(fast)} takes no time.`;
   const times = `${timeText(slow.time)} against ${timeText(fast.time)}`;
-  const cause = causesOf(slow.changes).at(0);
   return [
     `${nameOf(slow)} takes ${timesText(slow.time / fast.time)} as long as ${nameOf(fast)}: ${times}.`,
-    ...(cause ? [`It is limited by ${limitName(cause, slow)}.`, ...differences(cause, slow, fast)] : []),
+    ...reasonOf(slow, fast),
     ...closingSettings(slow, fast),
     ...(slow.engine === fast.engine ? [] : [`Their engines differ: \`${slow.engine}\` and \`${fast.engine}\`.`]),
   ].join(' ');
+}
+
+const hasFittedCosts = ({ untried }: Explanation): boolean => untried.some(({ reason }) => reason === 'fittedCosts');
+
+/** The reason is the kind of change that narrows the gap most. Both points may be limited by something else. */
+function reasonOf(slow: NamedExplanation, fast: NamedExplanation): readonly string[] {
+  if (hasFittedCosts(slow) !== hasFittedCosts(fast)) {
+    const fitted = nameOf(hasFittedCosts(slow) ? slow : fast);
+    return [`Only ${fitted} includes the fitted costs of a library; \`fidelity ncclCosts\` gives them to both.`];
+  }
+  const saving = ({ time, changes }: Explanation, kind: Change['kind']): number =>
+    Math.max(0, ...changes.filter((change) => change.kind === kind).map((change) => time - change.time));
+  const narrowing = ({ kind }: Change): number => saving(slow, kind) - saving(fast, kind);
+  const reason = slow.changes
+    .filter((change) => narrowing(change) > MIN_GAIN * (slow.time - fast.time))
+    .sort((a, b) => narrowing(b) - narrowing(a) || Number(b.isCause) - Number(a.isCause) || b.gain - a.gain)
+    .at(0);
+  if (!reason) return ['No change that was tried explains the gap.'];
+  const lead = reason === causesOf(slow.changes)[0] ? 'It is limited by' : 'The gap depends most on';
+  return [`${lead} ${limitName(reason, slow)}.`, ...differences(reason, slow, fast)];
 }
 
 function limitName(cause: Change, explanation: Explanation): string {
@@ -73,9 +93,14 @@ function tieText(first: NamedExplanation, second: NamedExplanation): string {
   const hasEqualLoad = a.kind === 'bandwidth' && b.kind === a.kind && bytes > 0 && areClose(bytes, otherBytes);
   const load = hasEqualLoad ? ` Each sends up to ${formatQuantity(bytes, 'B')} over a limiting link.` : '';
   const keyOf = (cables: readonly Cable[]): string => JSON.stringify(cables.map(({ from, to }) => [from, to]));
+  const inSecond = new Set(ofSecond.map((cable) => keyOf([cable])));
+  const common = a.kind === b.kind && ofFirst.find((cable) => inSecond.has(keyOf([cable])));
+  if (common && keyOf(ofFirst) !== keyOf(ofSecond))
+    return `${tie}. Both are limited by the ${a.kind} of cables that include ${shortName(common)}.${load}`;
   if (a.kind !== b.kind || keyOf(ofFirst) !== keyOf(ofSecond))
     return `${tie}, although their limits differ: ${limitName(a, first)}, and ${limitName(b, second)}.${load}`;
-  return `${tie}. Both are limited by ${isCableChange(a) ? 'the same links: ' : ''}${limitName(a, first)}.${load}`;
+  const limit = isCableChange(a) ? `the ${a.kind} of the same links: ${cablesName(a, first)}` : limitName(a, first);
+  return `${tie}. Both are limited by ${limit}.${load}`;
 }
 
 const cablesOf = (change: Change | undefined, { cables }: Explanation): readonly Cable[] =>
@@ -111,7 +136,7 @@ function speedDifference(
 ): readonly string[] {
   const [a, b] = [own, others].map((cables) => {
     const values = cables
-      .map(({ latency, lanes, bandwidth }) => (kind === 'latency' ? latency : lanes * bandwidth))
+      .map(({ latency, links, bandwidth }) => (kind === 'latency' ? latency : links[0].lanes * bandwidth))
       .sort((x, y) => x - y);
     const ends = [values[0], values[values.length - 1]];
     return [...new Set(ends.map((value) => formatQuantity(value, kind === 'latency' ? 's' : 'B/s')))].join(' to ');
@@ -124,10 +149,11 @@ function loadDifference(own: readonly Cable[], others: readonly Cable[], where: 
   const subject = own.length === 1 ? 'This cable carries' : 'These cables carry up to';
   const load = `${subject} ${formatQuantity(bytes, 'B')} in one direction`;
   if (otherBytes === 0) return [`${load}, and nothing ${where}.`];
-  const ratio = areClose(bytes, otherBytes) ? '' : `${timesText(bytes / otherBytes)} `;
+  const unequal = bytes > otherBytes ? `${timesText(bytes / otherBytes)} as much as` : 'less than';
+  const amount = areClose(bytes, otherBytes) ? 'as much as' : unequal;
   const [used, otherUsed] = [own, others].map(maxUtilization);
   const waits = `The utilization there reaches only ${percentText(used)}, against ${percentText(otherUsed)}.`;
-  return [`${load}, ${ratio}as much as ${where}.`, ...(used < (1 - MIN_GAIN) * otherUsed ? [waits] : [])];
+  return [`${load}, ${amount} ${where}.`, ...(used < (1 - MIN_GAIN) * otherUsed ? [waits] : [])];
 }
 
 function idleDifference(slow: NamedExplanation, fast: NamedExplanation): readonly string[] {

@@ -5,7 +5,6 @@ import {
   causesOf,
   type Explanation,
   isCableChange,
-  type LinkUse,
   MIN_GAIN,
   type UntriedChange,
 } from '../../api/explanation.ts';
@@ -43,7 +42,7 @@ export function explanationText(explanation: Explanation): string {
     ...others.map((change) => `${conditionOf(change, explanation)} instead, it takes ${outcomeOf(change)}.`),
     ...slower.map((change) => `${conditionOf(change, explanation)}, it is slower: ${outcomeOf(change)}.`),
     ...(nIdle > 0
-      ? [`It leaves ${countText(nIdle)} of ${countText(countLinks(explanation))} directed links idle.`]
+      ? [`The algorithm leaves ${countText(nIdle)} of ${countText(countLinks(explanation))} directed links idle.`]
       : []),
     ...untried.map(untriedText),
   ].join(' ');
@@ -72,22 +71,28 @@ function mainCause(cause: Change, explanation: Explanation): readonly string[] {
   }
   return [
     `${capitalized(name)} ${isSingle ? 'limits it' : 'limit it together'}.`,
-    ...traffic(explanation.limitingLinks[0], isSingle),
+    ...traffic(explanation, isSingle),
     `With twice ${whose} bandwidth, ${outcome}`,
     ...rest,
   ];
 }
 
-function traffic(busiest: LinkUse | undefined, isSingle: boolean): readonly string[] {
+function traffic({ limitingLinks, changes }: Explanation, isSingle: boolean): readonly string[] {
+  const busiest = limitingLinks.at(0);
   if (!busiest?.bytes) return [];
-  const { bytes, utilization, messagesPerStep, isEveryStep } = busiest;
-  const load = `${formatQuantity(bytes, 'B')} in one direction, at ${percentText(utilization ?? 0)} utilization`;
-  const sentence = `${isSingle ? 'It' : 'The busiest one'} carries ${load}`;
-  if ((messagesPerStep ?? 0) < 2) return [`${sentence}.`];
-  const sharing = isEveryStep
-    ? `${messagesPerStep} messages share it in every step`
-    : `up to ${messagesPerStep} messages share it in a step`;
-  return [`${sentence}, and ${sharing}.`];
+  const { bytes, utilization, messagesPerStep, isEveryStep, lanes, idleLanes } = busiest;
+  const hasNeighbors = changes.some(({ kind }) => kind === 'otherJobs');
+  const [amount, share] = [formatQuantity(bytes, 'B'), percentText(utilization ?? 0)];
+  const load = hasNeighbors
+    ? `${amount} of this job in one direction, which uses ${share} of its capacity`
+    : `${amount} in one direction, at ${share} utilization`;
+  const shared = lanes > 1 ? `one of its ${lanes} lanes` : 'it';
+  const messages = `${messagesPerStep} messages${hasNeighbors ? ' of all jobs' : ''} share ${shared}`;
+  const sharing = isEveryStep ? `${messages} in every step` : `up to ${messages} in a step`;
+  return [
+    `${isSingle ? 'It' : 'The busiest one'} carries ${load}${(messagesPerStep ?? 0) > 1 ? `, and ${sharing}` : ''}.`,
+    ...(idleLanes ? [`The routes use only ${lanes - idleLanes} of its ${lanes} lanes.`] : []),
+  ];
 }
 
 function otherCables(cause: CableChange, { changes }: Explanation): readonly string[] {

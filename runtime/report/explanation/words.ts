@@ -63,23 +63,24 @@ export function limitingCables({ changes, cables }: Explanation): readonly Cable
 
 /** `25 GB/s, 2 µs, 336 MiB, 97 % utilization` */
 export function cableFacts(cable: Cable): string {
-  const [{ bytes, utilization }] = cable.links;
+  const [{ bytes, utilization, lanes }] = cable.links;
   return [
-    `${cable.lanes > 1 ? `${cable.lanes} × ` : ''}${formatQuantity(cable.bandwidth, 'B/s')}`,
+    `${lanes > 1 ? `${lanes} × ` : ''}${formatQuantity(cable.bandwidth, 'B/s')}`,
     timeText(cable.latency),
     ...(bytes === null ? [] : [formatQuantity(maxBytes([cable]), 'B')]),
     ...(utilization === null ? [] : [`${percentText(maxUtilization([cable]))} utilization`]),
   ].join(', ');
 }
 
-export const countLinks = ({ cables }: Explanation): number => cables.reduce((sum, { links }) => sum + links.length, 0);
+export const countLinks = ({ cables }: Explanation): number =>
+  cables.flatMap(({ links }) => links).reduce((sum, { lanes }) => sum + lanes, 0);
 
 /** `the 4 busiest cables` */
 export function setName({ selection, cables }: CableChange, explanation: Explanation): string {
   const count = countText(cables.length);
   switch (selection) {
     case 'all':
-      return cables.length === explanation.cables.length ? `all ${count} cables` : `all ${count} used cables`;
+      return `${cables.length === 2 ? 'both' : `all ${count}`} ${cables.length < explanation.cables.length ? 'used ' : ''}cables`;
     case 'insideNodes':
       return `the ${count} cables inside nodes`;
     case 'betweenNodes':

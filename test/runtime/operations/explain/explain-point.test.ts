@@ -90,12 +90,36 @@ describe('the explanation of a collective', () => {
     assertClose(changeOf(found, 'bandwidth').time, 14 * (0.5e-3 + 2e-6));
     assertClose(changeOf(found, 'latency').time, 14 * (1e-3 + 1e-6));
     assert.match(explanationText(found), /^All 8 cables limit it together/);
-    assert.match(await compared(start, 'ring', 'halvingDoubling'), /tie .* Both are limited by the same links/);
+    assert.match(
+      await compared(start, 'ring', 'halvingDoubling'),
+      /tie .* Both are limited by the bandwidth of the same links/,
+    );
   });
 
   it("explains MultiTree's lead on a torus by the links that a ring leaves idle", async () => {
     const text = await compared('allreduce 64 MiB on torus(4, 4, bandwidth: 16 GB/s)', 'multitree', 'ring');
     assert.match(text, /`ring` leaves 48 of 64 directed links idle, and `multitree` none/);
+  });
+
+  it('gives the reason for a gap, even if something else limits both points', async () => {
+    const at = async (name: string) => ({
+      ...(await explained(`allreduce 100 MB on switched(2, bandwidth: ${name}, latency: 100 ms) using ring`)),
+      name,
+    });
+    assert.match(
+      comparisonText(await at('10 GB/s'), await at('2 GB/s')),
+      /450 ms against 410 ms. The gap depends most on the bandwidth/,
+    );
+    assert.match(await compared('allreduce 1 MB on h100(1)', 'nccl', 'ring'), /Only `nccl` includes the fitted costs/);
+  });
+
+  it('counts idle lanes', async () => {
+    const pair = 'topology pair() {\n node g[2]\n link g[0] <-> g[1] (bandwidth: 1 GB/s, lanes: 4)\n}';
+    const found = await explained('sendrecv [(0, 1, 1 GB)] on pair using direct', pair);
+    assert.match(
+      explanationText(found),
+      /at 25 % utilization. The routes use only 1 of its 4 lanes.* 7 of 8 directed links idle/,
+    );
   });
 
   it('reports a change that slows the run', async () => {
