@@ -65,9 +65,9 @@ export async function schedule(
   if (show === 'trees' && spec.collective) throw new UsageError('`--show trees` is for all-reduces');
   const title = `${spec.algorithm.label} on ${spec.topology.label}`;
   const { stdout } = environment;
+  const topology = readyOf(prepareKind(environment.catalog, 'topology', spec.topology));
   if (format !== 'text' && format !== 'json' && format !== 'csv') {
     if (chunk !== undefined) throw new UsageError(`\`--format ${format}\` writes all chunks; remove \`--chunk\``);
-    const topology = readyOf(prepareKind(environment.catalog, 'topology', spec.topology));
     // Link faults, placements and routings only act in a run.
     if (format === 'trace' && hasLayers(fabricOf(topology))) {
       await writeAll(traceEvents(readyOf(pointMessages(environment.catalog, spec)), title), stdout);
@@ -101,7 +101,8 @@ export async function schedule(
   } else {
     stdout.write(`${plainText(title)}: ${summary(network, built)}\n`);
     if (show !== 'trees') await writeAll(['\n', ...steps.map(formatStep)], stdout);
-    if (show !== 'steps' && !spec.collective) stdout.write(`\n${drawTrees(steps, built, chunk)}`);
+    if (show !== 'steps' && !spec.collective)
+      stdout.write(`\n${drawTrees(steps, built, chunk, switchNames(topology))}`);
   }
   return 0;
 }

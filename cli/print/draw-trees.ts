@@ -14,7 +14,12 @@ interface ChunkTrees {
 }
 
 /** `only` selects a single chunk. */
-export function drawTrees(steps: readonly (readonly ShownTransfer[])[], schedule: Schedule, only?: number): string {
+export function drawTrees(
+  steps: readonly (readonly ShownTransfer[])[],
+  schedule: Schedule,
+  only?: number,
+  switchNames: readonly string[] = [],
+): string {
   const trees = treesOf(steps, schedule);
   const groups = new Map<string, { readonly tree: ChunkTrees | undefined; readonly chunks: number[] }>();
   trees.forEach((tree, chunk) => {
@@ -24,16 +29,23 @@ export function drawTrees(steps: readonly (readonly ShownTransfer[])[], schedule
     if (group) group.chunks.push(chunk);
     else groups.set(key, { tree, chunks: [chunk] });
   });
-  return Array.from(groups.values(), ({ tree, chunks }) => drawGroup(tree, chunks, schedule.nRanks)).join('\n');
+  return Array.from(groups.values(), ({ tree, chunks }) => drawGroup(tree, chunks, schedule.nRanks, switchNames)).join(
+    '\n',
+  );
 }
 
-function drawGroup(tree: ChunkTrees | undefined, chunks: readonly number[], nRanks: number): string {
+function drawGroup(
+  tree: ChunkTrees | undefined,
+  chunks: readonly number[],
+  nRanks: number,
+  switchNames: readonly string[],
+): string {
   const head =
     chunks.length === 1 ? `chunk ${chunks[0]}` : `${count(chunks.length, 'chunk')}: ${formatRanges(chunks, ', ')}`;
   if (!tree) return `${head}\n  no trees: ranks reduce data from several ranks and forward the result more than once\n`;
   const { up, down } = tree;
-  if (up.join() === down.join()) return `${head}, up and down\n${draw(up, nRanks)}`;
-  return `${head}, up\n${draw(up, nRanks)}${head}, down\n${draw(down, nRanks)}`;
+  if (up.join() === down.join()) return `${head}, up and down\n${draw(up, nRanks, switchNames)}`;
+  return `${head}, up\n${draw(up, nRanks, switchNames)}${head}, down\n${draw(down, nRanks, switchNames)}`;
 }
 
 /** `undefined` for a chunk that is not reduced along one tree and distributed along another. */
@@ -65,14 +77,14 @@ function rootsOf(parents: Parents, nRanks: number): readonly number[] {
   return Array.from(parents.keys()).filter((v) => parents[v] < 0 && (v < nRanks || isParent.has(v)));
 }
 
-function draw(parents: Parents, nRanks: number): string {
+function draw(parents: Parents, nRanks: number, switchNames: readonly string[]): string {
   const children: number[][] = Array.from(parents, () => []);
   parents.forEach((parent, rank) => {
     if (parent >= 0) children[parent].push(rank);
   });
   const lines: string[] = [];
   const visit = (rank: number, own: string, below: string): void => {
-    lines.push(`${own}${rank < nRanks ? rank : `switch ${rank - nRanks}`}`);
+    lines.push(`${own}${rank < nRanks ? rank : (switchNames[rank - nRanks] ?? `switch ${rank - nRanks}`)}`);
     children[rank].forEach((child, i) => {
       const isLast = i === children[rank].length - 1;
       visit(child, `${below}${isLast ? '└─ ' : '├─ '}`, `${below}${isLast ? '   ' : '│  '}`);
