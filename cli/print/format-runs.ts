@@ -4,7 +4,7 @@ import { plainText } from '../../driver/plain-text.ts';
 import { formatDuration } from '../../runtime/base/units/time-left.ts';
 import { metricText, type RunRow } from '../../runtime/host/runs/run-rows.ts';
 import { groupRuns, groupTitle, type RunGroup } from '../../runtime/host/runs/selection/run-groups.ts';
-import { metricCell, type SelectedRow } from '../../runtime/host/runs/selection/run-points.ts';
+import { metricCells, type SelectedRow } from '../../runtime/host/runs/selection/run-points.ts';
 import type { Selection } from '../../runtime/host/runs/selection/select-runs.ts';
 import { settingsLabel } from '../../runtime/host/runs/settings/setting-columns.ts';
 import { drawTable } from './draw-table.ts';
@@ -27,7 +27,7 @@ export function formatRuns({ rows, metrics, sort }: Selection, all: readonly Run
   const groups = groupRuns(rows, all, sort.kind === 'setting' ? sort.name : undefined);
 
   function table(listed: readonly SelectedRow[], settings: readonly Column[]): string {
-    const columns = [...FIRST_COLUMNS, ...settings, ...resultColumns(metrics), ...LAST_COLUMNS]
+    const columns = [...FIRST_COLUMNS, ...settings, ...resultColumns(listed, metrics), ...LAST_COLUMNS]
       .map(([head, cellOf]) => ({ head, cells: listed.map(cellOf), align: 'left' as const }))
       .filter(({ cells }) => cells.some(Boolean));
     return drawTable(columns, listed.length, colors);
@@ -52,11 +52,11 @@ function sharedColumns(groups: readonly RunGroup[]): readonly Column[] {
   ];
 }
 
-function resultColumns(metrics: readonly string[]): readonly Column[] {
+function resultColumns(rows: readonly SelectedRow[], metrics: readonly string[]): readonly Column[] {
   if (metrics.length === 0) return [['best to worst point', metricText]];
   return [
     ['point', ({ point }) => point?.label ?? ''],
-    ...metrics.map((name): Column => [name, (row) => metricCell(row, name)]),
+    ...metrics.map((name): Column => [name, metricCells(rows, name)]),
     ['result', (row) => (metrics.includes(row.metric?.name ?? '') ? '' : metricText(row))],
   ];
 }

@@ -32,6 +32,14 @@ export function drawBars(model: SeriesChartModel, width: number, paint: Paint): 
     points.map((point) => point.y),
     y.scale,
   );
+  const lowest = y.scale === 'linear' ? points.reduce((least, point) => Math.min(least, point.y), 0) : 0;
+  // Bars on both sides of 0 share the room.
+  const lengthOf = (value: number): number => share(value) * (lowest < 0 ? room / 2 : room);
+  const markOf = (value: number): string => {
+    if (lowest === 0) return bar(lengthOf(value));
+    const left = value < 0 ? '█'.repeat(Math.round(lengthOf(value))) || '▕' : '';
+    return `${left.padStart(Math.ceil(lengthOf(lowest)))}│${value > 0 ? bar(lengthOf(value)) : ''}`;
+  };
 
   const lines = groups.flatMap((group) => {
     const isEmpty = points.every((point) => point.x !== group);
@@ -45,7 +53,7 @@ export function drawBars(model: SeriesChartModel, width: number, paint: Paint): 
       const text = short(isSingle ? nameOfGroup(group) : name);
       const label = `${' '.repeat(nameWidth - stringWidth(text))}${text}`;
       if (!point) return `  ${label} – ${isLate ? 'not reached' : 'no value'}`;
-      const mark = isOmitted(point.y, y) ? ' ' : paint(bar(share(point.y) * room), index);
+      const mark = isOmitted(point.y, y) ? ' ' : paint(markOf(point.y), index);
       return `  ${label} ${mark} ${formatQuantity(point.y, unit)}`;
     });
     return isSingle ? bars : [headingOf(x, group, nameOfGroup(group)), ...bars];

@@ -36,6 +36,7 @@ import { figureCaption } from './figure-caption.ts';
 import { incompleteRuns } from './incomplete-runs.ts';
 import { labelMixedPositions } from './label-mixed-positions.ts';
 import { measuredGroups } from './measured.ts';
+import { countMissing, withGaps } from './missing-values.ts';
 import { type Asked, askedFor } from './point-samples.ts';
 import { axisValueAt, type Results } from './results.ts';
 import { NOTE_ON_ROUGH_LINE } from './rough-values.ts';
@@ -89,10 +90,14 @@ export function createChart(chart: Chart, place: number, results: Results, exper
       : (model.kind !== 'heatmap' &&
           figureCaption(model, { groups, curves, pointsRead, band: values.band }, results)) ||
         undefined;
+  const isCounted =
+    model.kind !== 'heatmap' && !model.note && curves.size === 0 && results.nFinished === results.finished.length;
+  const nMissing = isCounted ? countMissing(groups) : 0;
   const annotated: ChartModel = {
     ...withBandLimits(model, chart, groups, results),
     ...(caption !== undefined && { caption }),
     ...(incomplete && { incomplete }),
+    ...(nMissing > 0 && { nMissing }),
     ...(ofBounds && { hasBounds: true }),
   };
   return asFigure(withEngines(annotated, chart, results, experiment), values);
@@ -168,8 +173,10 @@ function plotOf(
     return { ...model, summary: { ...model.summary, ...(isStatistic && { isStatistic }), nSeeds: results.nRepeats } };
   }
   const series = model.series.map((one, i) => {
-    const { chosen, endsEarly }: Partial<SampleGroup> = (one.role === undefined && data.groups[i]) || {};
-    return { ...one, ...(chosen && { chosen }), ...(endsEarly && { endsEarly }) };
+    const { chosen, endsEarly, samples }: Partial<SampleGroup> = (one.role === undefined && data.groups[i]) || {};
+    const points =
+      samples && model.kind === 'line' && !facts[i] && !model.contours ? withGaps(one.points, samples) : one.points;
+    return { ...one, points, ...(chosen && { chosen }), ...(endsEarly && { endsEarly }) };
   });
   if (model.kind !== 'line' || !facts.some(Boolean)) return { ...model, series };
   return { ...model, series: withCurveSummaries(series, facts, isAlone ? goalOf(model.y) : undefined) };

@@ -12,6 +12,7 @@ import { withTolerance } from '../base/expr/tolerant.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { digitsBeside } from '../base/units/distinct-digits.ts';
 import { commonSystem, DIGITS, formatQuantity } from '../base/units/format.ts';
+import { unitBesideLimit } from '../base/units/measured-text.ts';
 import { type Assessment, assess, type Known, worse } from './assess.ts';
 import { assessAtEnds, hasRanges } from './ends-of-ranges.ts';
 import { freeAxes } from './free-axes.ts';
@@ -93,7 +94,7 @@ function precisionOf({
 
 function sideText(side: number, comparison: Pick<Known, 'measured' | 'limit' | 'unit'>): string {
   const { digits, shownAs } = precisionOf(comparison);
-  return formatQuantity(side, shownAs ?? comparison.unit, digits);
+  return formatQuantity(side, unitBesideLimit({ unit: comparison.unit, shownAs, digits }), digits);
 }
 
 function resolvedClaim(claim: Claim, { quantities }: Results): Claim {

@@ -4,7 +4,7 @@ import { metricEnds, type RunRow } from '../../../runtime/host/runs/run-rows.ts'
 import { METRIC_PREFIX } from '../../../runtime/host/runs/selection/filter.ts';
 import type { RunOrder } from '../../../runtime/host/runs/selection/orders.ts';
 import type { RunGroup } from '../../../runtime/host/runs/selection/run-groups.ts';
-import { metricCell, metricValue, type SelectedRow } from '../../../runtime/host/runs/selection/run-points.ts';
+import { metricCells, metricValue, type SelectedRow } from '../../../runtime/host/runs/selection/run-points.ts';
 import type { Selection } from '../../../runtime/host/runs/selection/select-runs.ts';
 import { settingsLabel } from '../../../runtime/host/runs/settings/setting-columns.ts';
 import { startOf } from '../../history/run-label.ts';
@@ -40,7 +40,7 @@ export function tableColumns({ rows, metrics }: Selection, groups: readonly RunG
   return [
     column('name', 'run', 'run', runCell),
     ...mainColumns(rows, metrics),
-    ...metrics.map(metricColumn),
+    ...metrics.map((name) => metricColumn(name, metricCells(rows, name))),
     ...(rows.some(({ point }) => point?.label) ? [POINT_COLUMN] : []),
     ...(groups.length === 1 ? settingColumns(groups[0]) : [settingsColumn(groups)]),
     column('claims', 'outcome', 'outcome', ({ outcome, problem }) => ({ text: outcome, title: problem })),
@@ -57,12 +57,12 @@ const runCell = ({ id, name, experiment, fileLabel }: RunRow): TableCell => ({
   request: { type: 'command', command: OPEN_COMMAND, ids: [id] },
 });
 
-const metricColumn = (name: string): TableColumn => ({
+const metricColumn = (name: string, textOf: (row: SelectedRow) => string): TableColumn => ({
   key: METRIC_PREFIX + name,
   head: name,
   title: `${name}, averaged over the seeds`,
   style: 'result',
-  cellOf: (row) => ({ text: metricCell(row, name), title: String(metricValue(row, name) ?? '') }),
+  cellOf: (row) => ({ text: textOf(row), title: String(metricValue(row, name) ?? '') }),
 });
 
 const POINT_COLUMN: TableColumn = {

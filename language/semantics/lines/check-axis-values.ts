@@ -74,13 +74,15 @@ function checkLogScale(
   const drawn = args[axis];
   if (!scale || sourceText(scale) !== 'log' || drawn?.is !== 'figure') return;
   const { expr, label } = drawn.figure;
+  let lowest = Number.POSITIVE_INFINITY;
   for (const pick of picksOf(varied, namesRead([expr], columns))) {
     const value = valueAt(expr, pick, columns);
-    if (typeof value !== 'number') return;
-    if (value > 0) continue;
-    const message = `a logarithmic axis cannot show the points with ${code(label)} = ${value}`;
-    const issue = warning('chart/log-scale', message, 'use a linear scale, or only positive values');
-    context.report({ ...issue, fixes: [replaceBy('linear')], spot: { node: scale } });
-    return;
+    if (typeof value !== 'number') break;
+    if (value < lowest) lowest = value;
   }
+  if (lowest > 0) return;
+  const points = `the points with ${code(label)} = ${lowest}`;
+  const message = `a logarithmic axis ${lowest < 0 ? `cannot show ${points}` : `shows ${points} at its edge, not to scale`}`;
+  const issue = warning('chart/log-scale', message, 'use a linear scale, or only positive values');
+  context.report({ ...issue, fixes: [replaceBy('linear')], spot: { node: scale } });
 }

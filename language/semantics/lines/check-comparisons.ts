@@ -2,9 +2,12 @@
  * Warns of comparisons of results whose outcome is known before the run: in claims, constraints and columns, and in the
  * targets of `until` and `stepsTo`.
  */
+
 import { AstUtils } from 'langium';
 import type { Issue } from '../../../runtime/api/issue.ts';
 import type { Claim } from '../../../runtime/api/plan.ts';
+import { equalWithinRounding } from '../../../runtime/base/numbers/rounding.ts';
+import { distinctDigits } from '../../../runtime/base/units/distinct-digits.ts';
 import { formatQuantity } from '../../../runtime/base/units/format.ts';
 import type { Bounds } from '../../../runtime/report/statistics/bounds.ts';
 import * as ast from '../../generated/ast.ts';
@@ -67,12 +70,14 @@ function withKnownOutcome(compared: Compared, claim: ast.Expect | undefined, kno
   const { pick, result, limit, isSame } = sides[index];
   // `efficiency <= 1` tests a simulation against a proved bound.
   if (resultText === 'efficiency' && limit[0] === 1) return undefined;
+  // A run may treat such values as equal.
+  if (result.some((end) => limit.some((other) => end !== other && equalWithinRounding(end, other)))) return undefined;
   const asPercentage = isPercentage(limit[0], result) && result[0] < 1;
   const { tolerance } = AstUtils.getContainerOfType(node, ast.isExpect) ?? {};
   if (tolerance && !(asPercentage && limit[0] > 2)) return undefined;
   const point = isUniform ? '' : ` at ${describePick(pick, known.varied, undefined)}`;
   const outcome = isUniform ? `${outcomes[index] ? 'always' : 'never'} true` : 'false';
-  const reason = isSame ? 'both sides are the same' : `${code(resultText)} is ${describeBounds(result, unit)}`;
+  const reason = isSame ? 'both sides are the same' : `${code(resultText)} is ${describeBounds(result, limit, unit)}`;
   const issueWith = (hint: string, fix?: string): Issue => ({
     ...warning('metric/range', `this comparison is ${outcome}${point}, because ${reason}`, hint),
     fixes: fix ? [replaceBy(fix)] : [],
@@ -109,8 +114,8 @@ function withFixedSteps({ operator, result, sides, isComplete }: Compared, known
   return warning('metric/range', message, hint);
 }
 
-function describeBounds([low, high]: Bounds, unit: string): string {
-  const [from, to] = [low, high].map((bound) => formatQuantity(bound, unit));
+function describeBounds([low, high]: Bounds, limit: Bounds, unit: string): string {
+  const [from, to] = [low, high].map((bound) => formatQuantity(bound, unit, distinctDigits([bound, ...limit], unit)));
   if (low === high) return from;
   if (Number.isFinite(low) && Number.isFinite(high)) return `between ${from} and ${to}`;
   return Number.isFinite(low) ? `at least ${from}` : `at most ${to}`;

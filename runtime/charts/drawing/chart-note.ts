@@ -30,6 +30,7 @@ export function valuesNote(model: ChartModel): string {
     counted(nZeros.x, 'A point at x = 0 is', 'points at x = 0 are', 'drawn at the left edge of the logarithmic axis'),
     counted(nZeros.value, 'A value of 0 is', 'values of 0 are', 'at the lower end of the logarithmic colour scale'),
     counted(nNegative, '1 negative value', 'negative values', `cannot be drawn ${form}`),
+    counted(model.nMissing ?? 0, '1 point has', 'points have', 'no value'),
     withoutContours(model),
   ]);
 }

@@ -9,6 +9,7 @@ import type { RunInput } from '../../api/run-input.ts';
 import { escapeMarkup, tag } from '../../base/text/markup.ts';
 import { measuredText } from '../../base/units/measured-text.ts';
 import { answerBelow } from '../drawing/answer.ts';
+import { chartNote } from '../drawing/chart-note.ts';
 import { answersOfSearches } from '../drawing/search-answer.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
 import { cellText, type ShownColumn, seedMeans, seedsNote, withUnitSystems } from '../tables/seed-means.ts';
@@ -79,7 +80,10 @@ function experimentOf(report: ExperimentReport, isOneOfMany: boolean): string {
     const name = chart.title && chart.title !== title ? `<h3>${escapeMarkup(unicodeText(chart.title))}</h3>` : '';
     const answer = answerBelow(chart, report.answer);
     const words = answer === undefined ? '' : `<p>${withNames(answer)}</p>`;
-    const note = chart.kind !== 'heatmap' && chart.note !== undefined ? chart.note : undefined;
+    const note =
+      chart.kind !== 'heatmap' && chart.note !== undefined
+        ? chartNote({ ...chart, caption: undefined }) || chart.note
+        : undefined;
     return (
       name +
       (note === undefined ? words + chartSvg(chart, { isAlone: false }) : `<p class="faint">${escapeMarkup(note)}</p>`)

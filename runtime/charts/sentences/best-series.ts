@@ -46,8 +46,11 @@ export function bestSeries(
     return winsNote(`${quoted(name)} ${words} at ${place}, the only value with several results.`, x);
   }
   const needsLabel = x.unit === '' || series.some((one) => looksLikeValueOf(one.name, x));
+  // The first range begins at the lowest x, so that must have rivals.
+  const [lowest] = all.toSorted((a, b) => Number(a.x) - Number(b.x));
   const ranges =
     isOrdered &&
+    contests.includes(lowest) &&
     inRanges(
       contests.toSorted((a, b) => Number(a.x) - Number(b.x)),
       x,

@@ -1,7 +1,5 @@
 /** Line charts over a figure or over the steps of a run. */
-import type { Sample } from '../../api/chart.ts';
 import { defineChart } from '../../api/chart.ts';
-import type { ChartPoint } from '../../api/report.ts';
 import {
   BAND_PARAM,
   besides,
@@ -79,7 +77,7 @@ speedup, is computed from their means. If one of the runs failed or has no value
     const scales = { xScale, yScale };
     const lines = data.groups.map((group) => ({
       name: nameOfGroup(group, y),
-      points: withGaps(pointsOf(group.samples, { ...scales, band }).sort(byX), group.samples),
+      points: pointsOf(group.samples, { ...scales, band }).sort(byX),
     }));
     const verticals = verticalsOf(data, xScale);
     return {
@@ -92,16 +90,3 @@ speedup, is computed from their means. If one of the runs failed or has no value
     };
   },
 });
-
-/** A line across a run without a result would suggest a value there. */
-function withGaps(points: readonly ChartPoint[], samples: readonly Sample[]): readonly ChartPoint[] {
-  const missing = samples.flatMap(({ values: { x, y }, outcome, isUnreached }) =>
-    (outcome || isUnreached) && typeof x === 'number' && typeof y !== 'number' ? [x] : [],
-  );
-  if (missing.length === 0) return points;
-  return points.map((point, i) =>
-    i > 0 && missing.some((x) => Number(points[i - 1].x) < x && x < Number(point.x))
-      ? { ...point, followsGap: true }
-      : point,
-  );
-}

@@ -20,8 +20,13 @@ export function couplingOf(x: string, { run, columns }: Experiment, { grid }: Re
   // Results without their experiment read no axis.
   const isLabel = (axis: string): boolean => !read.has(axis) && grid.companions(x).some((one) => read.has(one));
   const isDetermined = (axis: string): boolean => countCombinations(grid, [x, axis]) === grid.valuesOf(x).length;
+  // Where another number varies at only some values of x, x determines the rest by coincidence.
+  const free = others.filter((axis) => !isDetermined(axis) && !isLabel(axis) && differInAmounts(grid.valuesOf(axis)));
+  const isRegular =
+    free.length === 0 ||
+    countCombinations(grid, [x, ...free]) === grid.valuesOf(x).length * countCombinations(grid, free);
   const following = others.filter(
-    (axis) => isDetermined(axis) && (isLabel(axis) || differInAmounts(grid.valuesOf(axis))),
+    (axis) => isDetermined(axis) && (isLabel(axis) || (isRegular && differInAmounts(grid.valuesOf(axis)))),
   );
   return { following, separating: others.filter((axis) => !following.includes(axis)) };
 }

@@ -19,4 +19,16 @@ describe('a line over a sweep', () => {
     );
     assert.match(chartNote(chart), /diverged/);
   });
+
+  it('has a gap and a note at the pole of a column', async () => {
+    const [{ charts }] = await reportsOfText(`experiment e {
+  allreduce 1 MiB on ring(n, bandwidth: 1 GB/s) using ring
+  vary n = 2 .. 6
+  let pole = time / (n - 4) ^ 2
+  chart line(x: n, y: pole)
+}`);
+    const chart = charts[0] as SeriesChartModel;
+    assert.equal(segmentsOf(chart.series[0].points, chart).length, 2);
+    assert.equal(chartNote(chart), '1 point has no value.');
+  });
 });

@@ -35,6 +35,14 @@ describe('default charts of coupled axes', () => {
     assert.equal(shapeOf(chartOf(report)), 'line 3');
   });
 
+  it('draw bars if every axis has a repeated value', async () => {
+    const report = await reportOf(
+      'allreduce 1 MiB on ring(n, bandwidth: b * 1 GB/s, latency: l * 1 us) using ring',
+      'vary (n, b, l) = [(4, 1, 0), (4, 2, 1), (8, 1, 1000), (8, 2, 1)]',
+    );
+    assert.equal(shapeOf(chartOf(report)), 'bar 4');
+  });
+
   it('name both of two bandwidths', async () => {
     const lines = [
       'allreduce 1 MiB on switched(4, bandwidth: min(edge, trunk)) using ring',

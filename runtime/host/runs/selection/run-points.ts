@@ -1,7 +1,7 @@
 /** The points of a stored run with their metrics, and a row as it looks at one of them. */
 import type { Bound, Cell, ReportColumn } from '../../../api/report.ts';
 import type { AxisValue, Direction } from '../../../api/run.ts';
-import { shownUnit } from '../../../base/units/format.ts';
+import { commonUnit, SYSTEMS, shownUnit } from '../../../base/units/format.ts';
 import { readableCell } from '../../../charts/drawing/format-cell.ts';
 import { markBound } from '../../../charts/tables/bound-marks.ts';
 import type { RunRow } from '../run-rows.ts';
@@ -64,11 +64,18 @@ export function metricValue(row: SelectedRow, name: string): Cell {
   return (metric && row.point?.values[metric.name]) ?? null;
 }
 
-/** Empty if the run has no such metric, and a dash if it has no value. */
-export function metricCell(row: SelectedRow, name: string): string {
-  const metric = metricNamed(row, name);
-  if (!metric) return '';
-  return markBound(readableCell(metricValue(row, name), shownUnit(metric)), row.point?.bounds?.[metric.name]);
+/** Prints the cells of a column in one system of units: empty if a run has no such metric, and a dash without a value. */
+export function metricCells(rows: readonly SelectedRow[], name: string): (row: SelectedRow) => string {
+  const values = rows.map((row) => metricValue(row, name));
+  const systems = new Map<string, string>();
+  return (row) => {
+    const metric = metricNamed(row, name);
+    if (!metric) return '';
+    const unit = systems.get(metric.unit) ?? commonUnit(metric, values);
+    systems.set(metric.unit, unit);
+    const text = readableCell(metricValue(row, name), SYSTEMS.has(metric.unit) ? unit : shownUnit(metric));
+    return markBound(text, row.point?.bounds?.[metric.name]);
+  };
 }
 
 /** The names of the metrics and columns that have a value in one of the runs. */

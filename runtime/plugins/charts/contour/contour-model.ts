@@ -11,6 +11,9 @@ export interface HeightGrid {
   readonly values: readonly (readonly (number | null)[])[];
 }
 
+/** On a logarithmic scale, 0 is placed below the smallest positive value by this factor. */
+const ZERO_BELOW = 3;
+
 /** `count` levels between the lowest and the highest value, evenly spaced on the scale of `value`. */
 export function contourModel({ xs, ys, values }: HeightGrid, value: ChartModelAxis, nLevels: number): ContourModel {
   const isLog = value.scale === 'log';
@@ -19,15 +22,22 @@ export function contourModel({ xs, ys, values }: HeightGrid, value: ChartModelAx
     .filter((height): height is number => Number.isFinite(height) && (!isLog || Number(height) > 0));
   const least = known.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
   const most = known.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY);
-  if (known.length === 0 || equalWithinRounding(least, most)) return { value, levels: [] };
+  const hasZeros = isLog && values.flat().includes(0);
+  const isConstant = equalWithinRounding(least, most);
+  if (known.length === 0 || (isConstant && !hasZeros)) return { value, levels: [] };
   const place = (height: number | null): number => {
     if (height === null) return Number.NaN;
     // On a logarithmic scale, 0 lies below all levels, and a negative value is a gap.
-    return isLog ? Math.log(height === 0 ? least : height) : height;
+    return isLog ? Math.log(height === 0 ? least / ZERO_BELOW : height) : height;
   };
   const heights = values.flat().map(place);
   const [low, high] = [place(least), place(most)];
-  const thresholds = Array.from({ length: nLevels }, (_, k) => low + ((high - low) * (k + 1)) / (nLevels + 1));
+  // With zeros, the first level separates them from the smallest positive value.
+  const first = hasZeros ? 0 : 1;
+  const thresholds = Array.from(
+    { length: isConstant ? 1 : nLevels },
+    (_, k) => low + ((high - low) * (k + first)) / (nLevels + first),
+  );
   const march = contours().size([xs.length, ys.length]).smooth(true);
   const levels = thresholds.map((threshold) => {
     const { coordinates } = march.contour(heights, threshold);
