@@ -213,7 +213,8 @@ describe('sentences about random tables with ties', () => {
         );
         const grid = { x: { ...axis('a'), values: xs }, y: { ...axis('b'), values: [1] } };
         const ofCells = answerOf({ kind: 'heatmap', title: '', ...grid, value: axis('loss'), cells: [ys] }) ?? '';
-        assert.equal(1 + (numbersIn(ofCells, /\d(?= more)/g)[0] ?? 0), nBest);
+        if (nBest === ys.length) assert.equal(ofCells, `The loss is ${ys[0]} in all 4 cells.`);
+        else assert.equal(1 + (numbersIn(ofCells, /\d(?= more)/g)[0] ?? 0), nBest);
       }),
     ));
 });

@@ -21,10 +21,11 @@ describe('colour scale', () => {
     assert.ok(Math.abs(scale.share(0.01)! - 0.5) < 1e-12);
   });
 
-  it('has no colour for missing values, or for zero on a logarithmic axis', () => {
-    const withZero = { cells: [[0, 1, 10]] };
+  it('has no colour for missing values, or for negative ones on a logarithmic axis', () => {
+    const withZero = { cells: [[-1, 0, 1, 10]] };
     assert.equal(colourScale({ value: linear, cells: [[null, 1]] }).share(null), undefined);
-    assert.equal(colourScale({ value: log, ...withZero }).share(0), undefined);
+    assert.equal(colourScale({ value: log, ...withZero }).share(-1), undefined);
+    assert.equal(colourScale({ value: log, ...withZero }).share(0), 0);
     assert.equal(colourScale({ value: log, ...withZero }).hasGaps, true);
     assert.equal(colourScale({ value: linear, ...withZero }).hasGaps, false);
   });

@@ -41,10 +41,11 @@ describe('legend of a chart', () => {
     }
   });
 
-  it('the sample of an earlier run has no colour of a series, and is solid', () => {
-    const earlier = { name: 'earlier run', role: 'earlier', points } as const;
-    const model = chart('line', { name: 'a', points }, earlier);
-    assert.deepEqual(inksOf(model, 1), ['text']);
+  it('the sample of an earlier run has the colour of its line, or none if it has several', () => {
+    const earlier = { name: 'earlier run', role: 'earlier', like: 0, points } as const;
+    assert.deepEqual(inksOf(chart('line', { name: 'a', points }, earlier), 1), [{ series: 0 }]);
+    const two = chart('line', { name: 'a', points }, { name: 'b', points }, earlier, { ...earlier, like: 1 });
+    assert.deepEqual(inksOf(two, 2), ['text']);
   });
 
   it('contours are named by their values', () => {
