@@ -289,7 +289,7 @@ A name that is a setting means that setting; write \`metrics.steps\` for the met
 Examples:
   $ syncline runs init
   $ syncline runs --sort best
-  $ syncline runs --filter "loss<0.6" --sort testAccuracy
+  $ syncline runs --filter "loss<0.6" --metrics testAccuracy
   $ syncline runs --filter "time<2ms" --metrics busBandwidth,efficiency`;
 
 const CACHE = `

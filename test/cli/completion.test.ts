@@ -30,6 +30,7 @@ describe('syncline __complete', () => {
       'runs',
       'test',
       'plan',
+      'explain',
       'schedule',
       'plan-training',
       'import',
