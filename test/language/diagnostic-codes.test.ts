@@ -9,13 +9,15 @@ import { sample } from '../size.ts';
 
 /** `syncline/...` are requests to the language server, `run/...` are failures of runs. */
 const CODE = /'(?!syncline\/|run\/)([a-z]+(?:-[a-z]+)*\/[a-z]+(?:-[a-z]+)*)'/g;
+/** The notes of results have codes of the same form. */
+const NOTE_CODE = /\b(?:answer|warning|description)Note\(\s*'[^']*'/g;
 
 /** Codes in string literals of the sources; imports also have quotes and slashes. */
 function codesIn(files: readonly string[]): Set<string> {
   const codes = new Set(['syntax']);
   for (const file of files) {
     const source = readFileSync(file, 'utf8').replace(/^(?:import|export) [^;]*? from '[^']*';$/gm, '');
-    for (const [, code] of source.matchAll(CODE)) codes.add(code);
+    for (const [, code] of source.replace(NOTE_CODE, '').matchAll(CODE)) codes.add(code);
   }
   return codes;
 }

@@ -142,7 +142,7 @@ describe('stored work of a PyTorch model', () => {
       call(end, ['runs', mode, id], path.join(folder, `cache-${nCaches++}`));
     /** Evicts all that may go, and checks what may not. */
     function check(output: string): void {
-      for (const [, file] of output.matchAll(/weights: saved as (\S+\.pt)/g)) saved.add(file);
+      for (const [, file] of output.matchAll(/weights: saved as ([^\s"]+\.pt)/g)) saved.add(file);
       store.prune({ nRuns: 1, bytes: 0, nLatest: 1 });
       for (const file of saved) assert.ok(existsSync(inProject(file)), `${file}: ${output}`);
       for (const id of named) assert.match(store.readRecords(id) ?? '', /"type":"summary"/);
