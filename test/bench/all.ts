@@ -1,11 +1,14 @@
 /**
  * Runs all benchmarks, or the named files: `npm run bench -- [NAME...]`, such as `npm run bench -- commands run`. Exits with 1 after an error or
- * a regression beyond the noise. Goals that are not reached are only listed.
+ * a regression beyond the noise. Goals that are not reached are only listed. `--figures` measures once what `docs/evidence/speed.md` quotes,
+ * and fails only after an error.
  */
+
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
 import { type JudgedRow, judgeRepeated, ROWS_VARIABLE } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 
@@ -42,10 +45,37 @@ const FILES = [
   'engines.ts',
   'bound.ts',
   'searches.ts',
+  'estimates.ts',
   'best.ts',
 ];
 
-const named = process.argv.slice(2).map((name) => name.replace(/(\.ts)?$/, '.ts'));
+/** The files that `docs/evidence/speed.md` quotes, with their arguments. */
+const FIGURES: Readonly<Record<string, readonly string[]>> = {
+  'commands.ts': [],
+  'sweeps.ts': [],
+  'stored-runs.ts': [],
+  'large-schedules.ts': [],
+  'written-algorithms.ts': [],
+  'engines.ts': [],
+  'studies.ts': [],
+  'seed-curves.ts': [],
+  'clock-cost.ts': ['unequal clients|idle worker'],
+  'bodies.ts': [],
+  'linear-problems.ts': [],
+  'data-files.ts': [],
+  'torch-model.ts': [],
+  'torch-processes.ts': [],
+  'device-vectors.ts': [],
+  'server-start.ts': [],
+  'keystrokes.ts': [],
+  'open-file.ts': [],
+  'large-projects.ts': [],
+  'vscode.ts': [],
+  'estimates.ts': ['--examples'],
+};
+
+const { values, positionals } = parseArgs({ options: { figures: { type: 'boolean' } }, allowPositionals: true });
+const named = positionals.map((name) => name.replace(/(\.ts)?$/, '.ts'));
 const unknown = named.find((file) => !FILES.includes(file));
 if (unknown) throw new Error(`expected one of ${FILES.join(', ')}, found ${unknown}`);
 
@@ -60,7 +90,8 @@ function measure(file: string): readonly JudgedRow[] {
   const script = fileURLToPath(new URL(file, import.meta.url));
   const start = performance.now();
   const env = { ...process.env, [ROWS_VARIABLE]: ROWS };
-  const { status } = spawnSync(process.execPath, [...process.execArgv, script], { stdio: 'inherit', env });
+  const args = (values.figures && FIGURES[file]) || [];
+  const { status } = spawnSync(process.execPath, [...process.execArgv, script, ...args], { stdio: 'inherit', env });
   console.log(`(${file}: ${Math.round((performance.now() - start) / 1000)} s)\n`);
   if (status !== 0) failed.push(file);
   return readFileSync(ROWS, 'utf8')
@@ -69,9 +100,11 @@ function measure(file: string): readonly JudgedRow[] {
     .map((line) => JSON.parse(line));
 }
 
-const isRegression = ({ verdict }: JudgedRow): boolean => verdict === 'MISSED';
+/** A single measurement cannot tell a regression from noise. */
+const isRegression = ({ verdict }: JudgedRow): boolean => !values.figures && verdict === 'MISSED';
 
-const rows = (named.length > 0 ? named : FILES).flatMap((file) => {
+const allFiles = values.figures ? Object.keys(FIGURES) : FILES;
+const rows = (named.length > 0 ? named : allFiles).flatMap((file) => {
   const first = measure(file);
   if (failed.includes(file) || !first.some(isRegression)) return first;
   console.log(`${file} may have a regression; it runs twice more to measure the noise.`);

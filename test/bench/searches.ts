@@ -1,47 +1,15 @@
 /**
  * The cost of searches: `node --import tsx test/bench/searches.ts`. `PYTHON` names a Python with Optuna. `--long` has
- * more noisy searches and the estimated times of all examples, and takes some minutes more. The measurement is bundled, for the reason that `run.ts` gives.
+ * more noisy searches, and takes some minutes more.
  */
-import { spawnSync } from 'node:child_process';
-import { buildSync } from 'esbuild';
 import { mean } from 'simple-statistics';
 import { intervalOfMean } from '../../runtime/base/expr/intervals.ts';
-import { judge } from './goals.ts';
-import type { Compared } from './search-costs.ts';
+import { answerOf, measured, print, printJudged } from './measure-searches.ts';
 
-const BUNDLE = 'out/search-costs.cjs';
 /** The programs take turns, and the fastest turn of each counts. */
 const TURNS = 3;
 const BUDGETS = [20, 60, 120];
 const IS_LONG = process.argv.includes('--long');
-
-buildSync({
-  entryPoints: ['test/bench/search-costs.ts'],
-  outfile: BUNDLE,
-  bundle: true,
-  platform: 'node',
-  mainFields: ['module', 'main'],
-  logLevel: 'error',
-  logOverride: { 'empty-import-meta': 'silent' },
-});
-
-function answerOf<T>(command: string, ...args: string[]): T | undefined {
-  const { status, stdout } = spawnSync(command, args, { encoding: 'utf8' });
-  return status === 0 ? JSON.parse(stdout) : undefined;
-}
-
-function measured<T>(...args: string[]): T {
-  const found = answerOf<T>(process.execPath, BUNDLE, ...args);
-  if (!found) throw new Error(`expected ${BUNDLE} ${args.join(' ')} to end well`);
-  return found;
-}
-
-function print(name: string, figure: string, goal = '', verdict = ''): void {
-  console.log(`${name.padEnd(54)}${figure.padStart(12)}  ${goal.padStart(30)}  ${verdict}`.trimEnd());
-}
-
-const printJudged = (name: string, figure: string, goal: string, ratio: number | undefined): void =>
-  print(name, figure, goal, judge(name, ratio));
 
 const budgets = BUDGETS.map(String);
 const turns = Array.from({ length: TURNS }, () => [
@@ -81,28 +49,3 @@ function printSteps(problem: string, nSearches: number): void {
 
 // Twenty searches tell the steps; answers differ so much that they need more.
 for (const problem of IS_LONG ? ['iris', 'quadratic', 'blobs'] : ['iris']) printSteps(problem, IS_LONG ? 120 : 20);
-
-/** The factor by which an estimate is off. An upper bound can only be too low. */
-const errorOf = ({ estimated, seconds, isUpperBound }: Compared): number =>
-  Math.max(seconds / estimated, isUpperBound ? 1 : estimated / seconds);
-const ratioOf = ({ estimated, seconds }: Compared): string => (estimated / seconds).toFixed(2);
-for (const one of measured<Compared[]>('estimates')) {
-  printJudged(`estimated by measured time, ${one.name}`, ratioOf(one), 'from 1/3 to 3', errorOf(one) / 3);
-}
-
-if (IS_LONG) {
-  // Shorter estimates are not shown to users, and such runs mostly wait for the compiler.
-  const long = measured<Compared[]>('examples').filter(({ estimated, seconds }) => Math.max(estimated, seconds) >= 1);
-  for (const isUpperBound of [false, true]) {
-    const own = long.filter((one) => one.isUpperBound === isUpperBound);
-    const missed = own.filter((one) => errorOf(one) > 3);
-    const [name, goal] = isUpperBound ? ['that may end early', 'at least 1/3'] : ['of known length', 'from 1/3 to 3'];
-    printJudged(
-      `examples of a second or more, ${name}`,
-      `${own.length - missed.length} of ${own.length}`,
-      goal,
-      Math.max(...own.map(errorOf)) / 3,
-    );
-    for (const one of isUpperBound ? own : missed) print(`  ${one.name}`, ratioOf(one));
-  }
-}

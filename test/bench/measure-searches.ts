@@ -1,0 +1,34 @@
+/** Runs the measurements of `search-costs.ts` and prints their rows. They are bundled, for the reason that `run.ts` gives. */
+import { spawnSync } from 'node:child_process';
+import { buildSync } from 'esbuild';
+import { judge } from './goals.ts';
+
+const BUNDLE = 'out/search-costs.cjs';
+
+buildSync({
+  entryPoints: ['test/bench/search-costs.ts'],
+  outfile: BUNDLE,
+  bundle: true,
+  platform: 'node',
+  mainFields: ['module', 'main'],
+  logLevel: 'error',
+  logOverride: { 'empty-import-meta': 'silent' },
+});
+
+export function answerOf<T>(command: string, ...args: string[]): T | undefined {
+  const { status, stdout } = spawnSync(command, args, { encoding: 'utf8' });
+  return status === 0 ? JSON.parse(stdout) : undefined;
+}
+
+export function measured<T>(...args: string[]): T {
+  const found = answerOf<T>(process.execPath, BUNDLE, ...args);
+  if (!found) throw new Error(`expected ${BUNDLE} ${args.join(' ')} to end well`);
+  return found;
+}
+
+export function print(name: string, figure: string, goal = '', verdict = ''): void {
+  console.log(`${name.padEnd(54)}${figure.padStart(12)}  ${goal.padStart(30)}  ${verdict}`.trimEnd());
+}
+
+export const printJudged = (name: string, figure: string, goal: string, ratio: number | undefined): void =>
+  print(name, figure, goal, judge(name, ratio));
