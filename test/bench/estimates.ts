@@ -26,6 +26,6 @@ if (!process.argv.includes('--examples')) {
       goal,
       Math.max(...own.map(errorOf)) / 3,
     );
-    for (const one of isUpperBound ? own : missed) print(`  ${one.name}`, ratioOf(one));
+    for (const one of own) print(`  ${one.name}`, ratioOf(one));
   }
 }
