@@ -1,13 +1,24 @@
 /**
- * Tests the private fields of Langium that `language/incremental` writes, because the type checker does not notice when
+ * Tests the private fields of Langium and Chevrotain that `language` writes, because the type checker does not notice when
  * an update changes them. Each test names the file to adapt.
  */
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { type CstNode, CstNodeBuilder, CstUtils, EmptyFileSystem, isLeafCstNode, type Reference, URI } from 'langium';
+import {
+  type CstNode,
+  CstNodeBuilder,
+  CstUtils,
+  EmptyFileSystem,
+  isLeafCstNode,
+  prepareLangiumParser,
+  type Reference,
+  URI,
+} from 'langium';
 import type * as ast from '../../../language/generated/ast.ts';
 import { createSynclineServices } from '../../../language/module.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
+import { itLong } from '../../size.ts';
 
 const { shared, syncline } = createSynclineServices(EmptyFileSystem, builtinCatalog);
 const { version } = JSON.parse(readFileSync('node_modules/langium/package.json', 'utf8'));
@@ -71,5 +82,38 @@ describe('private fields of Langium that incremental builds rely on', () => {
     Object.assign(reference, { _ref: b, _nodeDescription: undefined });
     assert.equal(reference.ref, b, message);
     assert.equal(reference.$nodeDescription, undefined, message.replace('_ref', '_nodeDescription'));
+  });
+});
+
+describe('private members of Chevrotain that the late lookahead replaces', () => {
+  const message = (name: string): string => `\`${name}\` is no longer called; adapt language/syntax/late-lookahead.ts`;
+
+  /** The first argument of each call. */
+  function recordCalls(owner: Fields, name: string): readonly unknown[] {
+    const calls: unknown[] = [];
+    const original = owner[name];
+    assert(typeof original === 'function', message(name));
+    owner[name] = (...args: unknown[]): unknown => {
+      calls.push(args[0]);
+      return original.apply(owner, args);
+    };
+    return calls;
+  }
+
+  itLong('prepare the parser, and read follow sets only after an error', () => {
+    const parser = prepareLangiumParser(syncline);
+    const { wrapper } = parser as unknown as { wrapper: Fields & { lookaheadStrategy: Fields } };
+    const phases = recordCalls(wrapper, 'TRACE_INIT');
+    const follows = recordCalls(wrapper, 'getFollowSetFromFollowKey');
+    const lookaheads = ['initialize', 'buildLookaheadForAlternation', 'buildLookaheadForOptional'].map(
+      (name) => [name, recordCalls(wrapper.lookaheadStrategy, name)] as const,
+    );
+    parser.finalize();
+    for (const phase of ['computeAllProdsFollows', 'toFastProps']) assert(phases.includes(phase), message(phase));
+    for (const [name, calls] of lookaheads) assert(calls.length > 0, message(name));
+    parser.parse('let a = 1');
+    assert.equal(follows.length, 0);
+    parser.parse('let a = )');
+    assert.notEqual(follows.length, 0, message('getFollowSetFromFollowKey'));
   });
 });
