@@ -69,7 +69,7 @@ const sources: readonly Source[] = ROOTS.flatMap((root) =>
 const page = readFileSync('ARCHITECTURE.md', 'utf8');
 /** From top to bottom. */
 const rows = tableBelow('| folders | content |').map(([folders]) => folders.replaceAll('`', '').split(', '));
-const packageRows = tableBelow('| package | purpose | reason for the choice |');
+const packageRows = tableBelow('| package | purpose, and reason for the choice |');
 const { devDependencies: dependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as {
   devDependencies: Record<string, string>;
 };
