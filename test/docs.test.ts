@@ -6,7 +6,6 @@ import Papa from 'papaparse';
 import { entriesOf } from '../language/docs/reference-entries.ts';
 import { referencePathOf } from '../language/docs/reference-paths.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
-import { answeredReadme } from '../scripts/docs/readme-answer.ts';
 import { allRows, FOLDER_OF_ROWS } from '../scripts/site/all-rows.ts';
 import { NOT_ON_SITE, readContents, START_PAGE } from '../scripts/site/contents.ts';
 import { examplesOf } from '../scripts/site/examples-of-page.ts';
@@ -23,11 +22,6 @@ const FOLDER_PAGES = [...readFileSync('ARCHITECTURE.md', 'utf8').matchAll(/\]\((
 const pages = ['README.md', 'ARCHITECTURE.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...FOLDER_PAGES, ...pagesIn('docs')];
 
 describe('documentation', () => {
-  itLong('README.md quotes the answer that its last experiment gives', async () => {
-    const readme = readFileSync('README.md', 'utf8');
-    assert.equal(readme, await answeredReadme(readme), 'run `npm run docs`');
-  });
-
   for (const page of pages.filter((page) => page !== 'CHANGELOG.md')) {
     it(`${page}: every path of the sources exists`, () => {
       const paths = readFileSync(page, 'utf8').matchAll(

@@ -10,7 +10,6 @@ import path from 'node:path';
 import manifest from '../../package.json' with { type: 'json' };
 import { hashOfText } from '../../playground/shared-text.ts';
 import { repositoryOf } from '../../runtime/base/text/repository.mjs';
-import { withoutAnswer } from '../docs/readme-answer.ts';
 import { installFolder } from '../setup/install-folder.mjs';
 import { allRows, FOLDER_OF_ROWS } from './all-rows.ts';
 import { NOT_ON_SITE, readContents, START_PAGE } from './contents.ts';
@@ -80,9 +79,8 @@ console.log(`${TARGET}: ${pages.length} pages, to be served at ${base}`);
 process.exit();
 
 async function prepared(page: string): Promise<string> {
-  // The site shows the results of every example, so it does not need the stored answer of the README.
   const isStart = page === 'README.md';
-  const source = isStart ? withoutAnswer(read(page)) : read(page);
+  const source = read(page);
   const pieces = piecesOf(source);
   for (const { piece, text } of examplesOf(source))
     pieces[piece] += await resultOf({ text, withOneChart: isStart, hash: await hashOfText(text) }, site);
