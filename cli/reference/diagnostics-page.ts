@@ -4,6 +4,7 @@ import { describeDiagnostic } from '../../language/docs/diagnostics/describe-dia
 import type { DiagnosticDoc } from '../../language/docs/diagnostics/diagnostic-doc.ts';
 import { DIAGNOSTICS } from '../../language/docs/diagnostics/list.ts';
 import { anchorOfCode } from '../../language/docs/reference-paths.ts';
+import { NARROWED_CODES } from '../../language/suppression/suppress-warnings.ts';
 
 const INTRO = `<!-- Written by \`npm run docs\`; the source texts are in language/docs/diagnostics. -->
 
@@ -19,7 +20,8 @@ commas, and a reason may follow:
 topology rack = switched(8, bandwidth: 600 Gbps)
 \`\`\`
 
-A quick fix inserts this comment. Errors cannot be silenced, and a comment that silences nothing is reported.
+A quick fix inserts this comment. Errors cannot be silenced. In a file without errors, a comment that silences nothing is reported, except for these codes,
+which earlier versions reported in more cases: ${NARROWED_CODES.map((code) => `\`${code}\``).join(', ')}.
 `;
 
 export function diagnosticsPage(): string {

@@ -13,8 +13,8 @@ export const filesOfExample = (name: string): readonly string[] => FILES.get(nam
 
 /** The first sentence of the comment at the beginning of the file; empty without one. */
 export function firstSentence(text: string): string {
-  const [, block, line] = /^\s*(?:\/\*\*(.*?)\*\/|\/\/([^\n]*))/s.exec(text) ?? [];
-  const words = (block ?? line ?? '').replace(/^[ \t]*\*[ \t]?/gm, '').split(/\n\s*\n/, 1)[0];
+  const [, block, lines] = /^\s*(?:\/\*\*(.*?)\*\/|((?:\/\/[^\n]*\n?)+))/s.exec(text) ?? [];
+  const words = (block ?? lines ?? '').replace(/^[ \t]*(?:\*|\/\/)[ \t]?/gm, '').split(/\n\s*\n/, 1)[0];
   const paragraph = words.trim().replace(/\s+/g, ' ');
   return /^.*?[^.]{3}[.?!](?= [A-Z`]|$)/.exec(paragraph)?.[0] ?? paragraph;
 }

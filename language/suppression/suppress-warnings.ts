@@ -14,7 +14,7 @@ const ERROR = 1;
 export const UNNECESSARY: DiagnosticTag = 1;
 
 /** Earlier versions reported these in more cases, so files have comments that are no longer needed. */
-const NARROWED_CODES: readonly string[] = ['unit/bits-or-bytes', 'optimizer/unstable', 'robust/breakdown'];
+export const NARROWED_CODES: readonly string[] = ['unit/bits-or-bytes', 'optimizer/unstable', 'robust/breakdown'];
 
 export interface SuppressionContext {
   /** All codes of diagnostics. */

@@ -12,6 +12,7 @@ describe('the summary of an example', () => {
       'One thing (Huang et al., ISCA 2021): more of it.',
     );
     assert.equal(firstSentence('// A machine from a file.\n\nlet x = 1'), 'A machine from a file.');
+    assert.equal(firstSentence('// One thing,\n// and more. Another.\nlet x = 1'), 'One thing, and more.');
     assert.equal(firstSentence('let x = 1 // what'), '');
   });
 
