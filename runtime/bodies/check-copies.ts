@@ -1,13 +1,14 @@
 /** Warns of the first statement of a correct algorithm that copies data to a rank which already has it. */
 
 import { type Body, type BodyStatement, statementsIn } from '../api/body.ts';
-import type { Collective } from '../api/collective.ts';
+import { type Collective, infoOf } from '../api/collective.ts';
 import type { Expr } from '../api/expr.ts';
 import type { Finding } from '../api/issue.ts';
 import type { Schedule } from '../api/schedule.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { type RedundantCopies, redundantCopies } from '../collectives/proof/redundant-copies.ts';
 import { findHolders, pairName } from '../collectives/schedule/find-holders.ts';
+import { countTraffic } from '../collectives/schedule/write-out.ts';
 import { parametersRead } from './parameters-read.ts';
 
 export const REDUNDANT_COPY_CODE = 'algorithm/redundant-copy';
@@ -21,7 +22,7 @@ export function* checkCopies(
   schedule: Schedule,
   collective: Collective,
 ): Generator<void, Finding | undefined, void> {
-  if (schedule.nRanks * schedule.nChunks > MAX_CELLS) return undefined;
+  if (schedule.nRanks * schedule.nChunks > MAX_CELLS || isMinimal(schedule, collective)) return undefined;
   const statements = mandatoryStatements(body);
   for (const found of redundantCopies(schedule, findHolders(schedule, collective))) {
     yield;
@@ -38,6 +39,14 @@ export function* checkCopies(
     return { code: REDUNDANT_COPY_CODE, severity: 'warning', message, hint, statement: statement.at };
   }
   return undefined;
+}
+
+/** No correct schedule sends a chunk fewer than n - 1 times per phase, so at this bound every copy is needed. */
+function isMinimal(schedule: Schedule, collective: Collective): boolean {
+  const { holders } = infoOf(collective);
+  if (!holders) return false;
+  const nPhases = holders.first === holders.last ? 2 : 1;
+  return countTraffic(schedule).nChunksSent === nPhases * (schedule.nRanks - 1) * schedule.nChunks;
 }
 
 /** The statements that no parameter switches off. */
