@@ -25,12 +25,16 @@ export interface ActivityLog {
   cut(worker: number, time: number): readonly Interval[];
   /** The earliest time at which a worker can still be stopped. */
   knownFrom(worker: number): number;
+  /** Allows the oldest intervals of these workers to be dropped. */
+  passDeadline(workers: readonly number[]): void;
   /** No later cut is before `time`. */
   forgetUntil(time: number): void;
 }
 
-/** For each worker. It is only reached if another worker falls behind without bound, such as one that never computes. */
+/** A worker keeps this many intervals, or all since its last deadline. Older ones only matter if the workers drift apart. */
 const MAX_INTERVALS = 1024;
+/** Limits for the intervals since the last deadline, which may never be followed by another. */
+const MAX_RECENT = { perWorker: 2 ** 15, total: 2 ** 20 };
 
 export const ticksIn = (intervals: readonly Interval[], kind: IntervalKind): number =>
   intervals.reduce((sum, interval) => sum + (interval.kind === kind ? interval.to - interval.from : 0), 0);
@@ -38,6 +42,8 @@ export const ticksIn = (intervals: readonly Interval[], kind: IntervalKind): num
 export function createActivityLog(nWorkers: number): ActivityLog {
   const byWorker = Array.from({ length: nWorkers }, (): Interval[] => []);
   const knownFrom = new Float64Array(nWorkers);
+  const nSinceDeadline = new Float64Array(nWorkers);
+  const maxRecent = Math.min(MAX_RECENT.perWorker, MAX_RECENT.total / nWorkers);
 
   /** Removes the parts from `time` on, and returns them. */
   function split(worker: number, time: number): Interval[] {
@@ -65,8 +71,16 @@ export function createActivityLog(nWorkers: number): ActivityLog {
     add(worker, kind, from, to) {
       if (to <= from) return;
       const intervals = byWorker[worker];
+      // Merging changes the rounding of sums, so short histories stay as they are.
+      const last = intervals.length >= MAX_INTERVALS ? intervals.at(-1) : undefined;
+      if (last?.kind === kind && last.to === from) {
+        last.to = to;
+        return;
+      }
+      nSinceDeadline[worker]++;
+      const capacity = Math.max(MAX_INTERVALS, Math.min(nSinceDeadline[worker], maxRecent));
       let oldest: Interval | undefined;
-      while (intervals.length >= MAX_INTERVALS) oldest = intervals.shift();
+      while (intervals.length >= capacity) oldest = intervals.shift();
       if (oldest) knownFrom[worker] = oldest.to;
       // Intervals that live this long would fill the old generation of the heap, so they are reused.
       intervals.push(oldest ? Object.assign(oldest, { kind, from, to }) : { kind, from, to });
@@ -75,6 +89,9 @@ export function createActivityLog(nWorkers: number): ActivityLog {
     addFailure: (worker, time, ticks) => postpone(worker, time, ticks, { kind: 'down', from: time, to: time + ticks }),
     cut: split,
     knownFrom: (worker) => knownFrom[worker],
+    passDeadline(workers) {
+      for (const worker of workers) nSinceDeadline[worker] = 0;
+    },
     forgetUntil(time) {
       for (const intervals of byWorker) while (intervals.length > 0 && intervals[0].to <= time) intervals.shift();
     },

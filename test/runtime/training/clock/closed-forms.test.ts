@@ -160,3 +160,28 @@ describe('the clock refuses', () => {
     await assert.rejects(runLine(many, ['adPsgd(0.1)']), /neighbours for each of 9,000 workers, found 8,999/);
   });
 });
+
+describe('a deadline after a long round stops the late workers on time', () => {
+  const method = (inEachStep: string): string => `optimizer late(period: count) {
+    x = x - 0.001 * gradientAt(x)
+    ${inEachStep}
+    if (step + 1) mod period == 0 { x = average(x, deadline: 300 s) }
+  }`;
+
+  itLong('if they only compute', () =>
+    assertTimes(
+      'late(rule) across workers(2, computeTime: [100 ms, 1 s]) for 2 * rule steps',
+      { 1000: 2 * 400, 2000: 2 * 500, 40000: 2 * 4300 },
+      method(''),
+    ),
+  );
+
+  // The fast pair needs 1.1 s per step, and 1 s for the last average.
+  itLong('if they also communicate in pairs', () =>
+    assertTimes(
+      'late(rule) across workers(4, computeTime: [100 ms, 100 ms, 9 s, 9 s], gradient: 1 GB) on four using ring for rule steps',
+      { 100: 110 + 300 + 1, 1000: 1100 + 300 + 1 },
+      method('x = average(x, group: worker div 2)'),
+    ),
+  );
+});
