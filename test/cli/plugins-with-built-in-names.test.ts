@@ -1,6 +1,6 @@
 /** A plugin may reuse the name of any kind that was added after plugin API 1, and then runs in its place. */
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
 import type { ExperimentPlan } from '../../runtime/api/plan.ts';
@@ -36,6 +36,18 @@ const RUN = ['run', 'a.syncline', '--plugin', './own.mjs', '--format', 'json', '
 const rowsOf = (stdout: string) => (linesOf(stdout)[0] as { rows: Record<string, number>[] }).rows;
 
 describe('a plugin with the name of a built-in kind', () => {
+  it('can have every name that was free in version 0.1.0', () => {
+    const listed: readonly AnyDescriptor[] = JSON.parse(
+      readFileSync('test/released/f1900d1/results/list.json', 'utf8'),
+    );
+    const kinds = builtinCatalog.kinds.filter(({ category, name }) => {
+      const taken = listed.filter((one) => one.category === category);
+      return taken.length > 0 && taken.every((one) => one.name !== name);
+    });
+    assert.ok(kinds.some(({ name }) => name === 'oneCycle'));
+    assert.deepEqual(catalogWith(builtinCatalog, [{ key: 0, kinds }]).clashes, []);
+  });
+
   it('is loaded for the run and counts as its input, for every reusable name', () => {
     for (const kind of REUSABLE) {
       const { category, name } = kind;
@@ -64,6 +76,16 @@ describe('a plugin with the name of a built-in kind', () => {
           OPTIMIZERS.map(() => weight ** 2),
         );
       }
+    });
+  });
+
+  itLong('does not silently become the default algorithm of a plan', () => {
+    const plugin = readFileSync('templates/plugin/algorithm.ts', 'utf8').replaceAll('myKind', 'nccl');
+    const text = 'experiment e { pretrain llama3_8b with parallel(tensor: 2, batch: 128) on h100(nodes: 2) }';
+    return inFolder({ 'a.syncline': text, 'own.ts': plugin }, async ({ call }) => {
+      const { code, stdout, stderr } = await call(['check', 'a.syncline', '--plugin', './own.ts']);
+      assert.equal(code, 1);
+      assert.match(stdout + stderr, /expected `using`, because a plugin has replaced the default algorithm/);
     });
   });
 

@@ -33,7 +33,7 @@ export function createSiteSteps(catalog: Catalog, runAllReduce: (spec: AllReduce
   const known = createLruCache<Prepared<SimulatedSite>>(MOST_KEPT, () => 1);
   const usual = (category: 'algorithm' | 'engine'): KindValue => {
     const kind = catalog.kinds.find((one) => one.category === category && 'isDefault' in one && one.isDefault);
-    if (!kind) throw new Error(`expected a usual ${category}`);
+    if (!kind) throw new Error(`a site needs the default ${category}, which a plugin has replaced`);
     return { category, kind: kind.name, label: kind.name, args: {} };
   };
   return ({ id, seed, workers: given, engine }, workers) => {

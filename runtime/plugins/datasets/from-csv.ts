@@ -9,6 +9,7 @@ import { type Choice, labelArgument, samplesIn } from './from-csv/samples.ts';
 
 export const fromCsv = defineDataset({
   name: 'fromCsv',
+  since: '0.2.0',
   summary: 'Samples from a CSV or Parquet file with a header: `height,weight,class`.',
   doc: `One sample per row. One column has the labels, and every other one is a feature. Unless the \`label\` argument names it, the label column is the column called \`label\`,
 \`target\`, \`class\` or \`y\`, or else the last; a warning appears if both are possible. The pandas index is not treated as a column. Words, and integers
