@@ -1,63 +1,61 @@
 /**
  * Takes the screenshots and the film of the docs in the packaged extension: `npm run package`, then `npm run pictures`.
- * It needs ffmpeg.
+ * `npm run pictures -- steps debugger` takes only these. It needs ffmpeg.
  */
-import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import * as path from 'node:path';
-import { examplesOf } from '../../scripts/site/examples-of-page.ts';
 import { startCodeServer } from './harness/code-server.ts';
-import { createWorkbench } from './harness/drive-workbench.ts';
-import { startBrowser, workbenchUrl } from './harness/workbench.ts';
-import { createWorkspace } from './harness/workspace.ts';
+import { startBrowser } from './harness/workbench.ts';
+import { EDITING } from './pictures/editing.ts';
+import { FILM } from './pictures/film.ts';
+import { NETWORKS } from './pictures/networks.ts';
+import { RESULTS } from './pictures/results.ts';
+import { openStage, type Picture, type Stage } from './pictures/stage.ts';
 
-const [butterfly, localSgd] = examplesOf(readFileSync('README.md', 'utf8'));
-const WIDE = { width: 1860, height: 860 };
-const PICTURES = [
-  { file: 'butterfly.syncline', text: butterfly.text, viewport: WIDE, picture: 'docs/images/editor.png' },
-  { file: 'local-sgd.syncline', text: localSgd.text, viewport: WIDE, picture: 'docs/images/time-to-loss.png' },
-  {
-    file: 'own-method.syncline',
-    text: readFileSync('templates/own-method.syncline', 'utf8'),
-    viewport: { width: 1280, height: 680 },
-    picture: 'out/template.png',
-  },
-];
-/** The package has small copies for the walkthrough. */
-const WALKTHROUGH = { begin: 'out/template.png', run: 'docs/images/editor.png' };
+const PICTURES = [...NETWORKS, ...RESULTS, ...EDITING, FILM];
+const nameOf = ({ file }: Picture): string => path.parse(file).name;
 
-const server = await startCodeServer({ vsix: path.resolve('dist/syncline.vsix') });
+/** Returns whether it succeeded. A failure leaves a screenshot of the window in out/shots. */
+async function take(picture: Picture, stage: Stage): Promise<boolean> {
+  try {
+    await stage.page.setViewportSize(picture.viewport);
+    await picture.take(stage, picture.file);
+    console.log(`${picture.file}: ${Math.round(statSync(picture.file).size / 1000)} kB`);
+    return true;
+  } catch (error) {
+    const screenshot = `out/shots/failure-${nameOf(picture)}.png`;
+    console.error(`${picture.file} failed; see ${screenshot}\n`, error);
+    await stage.page.screenshot({ path: screenshot }).catch(console.error);
+    return false;
+  }
+}
+
+const names = process.argv.slice(2);
+const known = PICTURES.map(nameOf);
+const unknown = names.find((name) => !known.includes(name));
+if (unknown !== undefined) {
+  console.error(`there is no picture \`${unknown}\`; choose from ${known.join(', ')}`);
+  process.exit(2);
+}
+const chosen = PICTURES.filter((picture) => names.length === 0 || names.includes(nameOf(picture)));
+
 const browser = await startBrowser();
+const server = await startCodeServer({ vsix: path.resolve('dist/syncline.vsix') });
+let stage: Stage | undefined;
 try {
-  for (const { file, text, viewport, picture } of PICTURES) {
-    const workspace = createWorkspace();
-    writeFileSync(path.join(workspace.folder, file), text);
-    const page = await browser.newPage({ viewport, deviceScaleFactor: 1 });
-    page.setDefaultTimeout(60_000);
-    const workbench = createWorkbench(page);
-    await page.goto(workbenchUrl(server, { folder: workspace.folder }));
-    await page.locator('.monaco-workbench .part.statusbar').waitFor();
-    await workbench.openFile(file);
-    await page.locator('.codelens-decoration a', { hasText: /run/i }).first().click();
-    const panel = page.frameLocator('iframe.webview.ready').frameLocator('iframe#active-frame');
-    await panel.locator('.badge[data-state="done"]').waitFor();
-    if (await page.locator('.part.sidebar').isVisible()) await page.keyboard.press('Control+B');
-    await workbench.focusTab(file);
-    await workbench.command('View: Toggle Word Wrap');
-    // Away from all buttons, whose tooltips would be in the picture.
-    await page.mouse.move(400, viewport.height - 80);
-    await page.waitForTimeout(1500);
-    await page.screenshot({ path: picture });
-    await page.close();
-    workspace.remove();
+  let isReusable = false;
+  for (const picture of chosen) {
+    if (stage && isReusable && !picture.ownWindow) await stage.workbench.command('View: Close All Editors');
+    else {
+      await stage?.close();
+      stage = await openStage(server, browser, picture);
+    }
+    const isTaken = await take(picture, stage);
+    if (!isTaken) process.exitCode = 1;
+    isReusable = isTaken && !picture.ownWindow;
   }
 } finally {
+  await stage?.close();
   await browser.close();
   await server.stop();
 }
-for (const [name, picture] of Object.entries(WALKTHROUGH)) {
-  const small = ['-vf', 'scale=1000:-1', '-quality', '55', '-compression_level', '6', `media/walkthrough/${name}.webp`];
-  execFileSync('ffmpeg', ['-loglevel', 'error', '-y', '-i', picture, ...small]);
-}
-await import('./fabric-pictures.ts');
-await import('./film.ts');
