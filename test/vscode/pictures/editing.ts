@@ -30,13 +30,16 @@ export const EDITING: readonly Picture[] = [
       const { page } = stage;
       await openText(stage, 'first.syncline', firstExperiment().split('switched')[0]);
       await page.locator('.squiggly-error').first().waitFor();
+      await page.locator('[id="status.problems"]').waitFor();
       await page.keyboard.press('End');
       const focused = page.locator('.suggest-widget.visible .monaco-list-row.focused .label-name');
       await openWith('Control+Space', focused);
       const details = page.locator('.suggest-details-container:visible .suggest-details');
       await openWith('Control+Space', details);
-      await until('`switched` is selected', async () => {
-        if ((await focused.textContent()) === 'switched') return true;
+      const isSelected = async (): Promise<boolean> => (await focused.textContent()) === 'switched';
+      // In the first seconds of a window, the list can return to its first row.
+      await until('`switched` stays selected', async () => {
+        if (await isSelected()) return page.waitForTimeout(6000).then(isSelected);
         await page.keyboard.press('ArrowDown');
         return false;
       });
