@@ -7,7 +7,7 @@ import type { KindValue } from '../../runtime/api/expr.ts';
 import { isKindValue } from '../../runtime/base/expr/evaluate.ts';
 import { boundKind } from '../../runtime/bodies/bind-kinds.ts';
 import { createKindOf } from '../../runtime/bodies/kind-of-value.ts';
-import { costsOfCalls, type Usage } from '../../runtime/bodies/methods/checks/call-costs.ts';
+import { costsOfCalls } from '../../runtime/bodies/methods/checks/call-costs.ts';
 import { checkedBody } from '../../runtime/bodies/methods/checks/check-body.ts';
 import { MEAN_GRADIENT } from '../../runtime/bodies/methods/lower-body.ts';
 import { allIn } from '../../runtime/bodies/methods/program.ts';
@@ -74,8 +74,13 @@ function costsOn(body: Body, declaration: ast.KindDeclaration, file: ElaboratedF
   const written = declaration.$container.declarations.filter(ast.isExperiment);
   const experiments = written.flatMap((experiment) => unaffectedPlanOf(experiment, file) ?? []);
   try {
-    const usage: Usage = firstUsage(body, experiments, catalog) ?? { values: Object.fromEntries(defaults) };
-    return costsOfCalls(checkedBody(body), usage, kindOf);
+    const usage = firstUsage(body, experiments, catalog);
+    const checked = checkedBody(body);
+    const costs = costsOfCalls(checked, usage?.first ?? { values: Object.fromEntries(defaults) }, kindOf);
+    const atLast = new Map(usage?.last ? costsOfCalls(checked, usage.last, kindOf) : costs);
+    return costs.map(
+      ([call, text]) => [call, atLast.get(call) === text ? text : `${text} at the first point`] as const,
+    );
   } catch (error) {
     // The checks report the fault of a plugin; the hints are left out.
     if (error instanceof PluginFault) return [];

@@ -71,6 +71,20 @@ describe('the editor in a method', () => {
   it('uses the defaults without an experiment', async () =>
     assert.equal((await hinted(LOCAL))[3], 'x = average(x) «▸ all-reduce of a vector every 3rd step» «▸ replicated»'));
 
+  it('name their point if the cost changes in a sweep', async () => {
+    const text = `optimizer local(period: count) {
+      x = x - gradientAt(x)
+      if (step + 1) mod period == 0 { x = average(x) }
+    }
+    experiment e {
+      train quadratic([1]) with local(period) across workers(4, gradient: 1 MB) for 16 steps
+      vary period = [1, 8]
+    }`;
+    const lines = (await hinted(text)).join('\n');
+    assert.match(lines, /computeTime every step»/);
+    assert.match(lines, /all-reduce of 1 MB every step at the first point»/);
+  });
+
   it('offers and explains the words of its category', async () => {
     const offered = await labels('optimizer m { x = | }');
     assert.ok(
