@@ -17,7 +17,9 @@ export async function newExperiment(
   if (!template) return undefined;
   // Completes a step of the walkthrough.
   void vscode.commands.executeCommand('setContext', `syncline.usedTemplate.${template.name}`, true);
-  if (into) return fill(extensionUri, template, into);
+  // The lens of an empty file stays visible for a moment after a paste.
+  if (into && (await vscode.workspace.openTextDocument(into)).getText().trim() === '')
+    return fill(extensionUri, template, into);
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? (await folderFor(template));
   if (!folder) {
     if (template.files.length > 1) return undefined;

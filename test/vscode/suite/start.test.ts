@@ -27,6 +27,14 @@ describe('new files', () => {
     assert.equal(nameOf(await call('syncline.newExperiment', 'benchmark-log')), 'benchmark-log-2.syncline');
   });
 
+  it('does not replace the text of a document that is no longer empty', async () => {
+    const content = 'let pasted = 1';
+    const document = await openFile('pasted.syncline', content);
+    const created = await call<vscode.Uri>('syncline.newExperiment', 'own-network', document.uri);
+    assert.equal(document.getText(), content);
+    assert.equal(nameOf(created), 'own-network.syncline');
+  });
+
   it('an empty file offers templates, and inserts the chosen one', async () => {
     const document = await openFile('empty.syncline', '\n');
     const lenses = await call<vscode.CodeLens[]>('vscode.executeCodeLensProvider', document.uri);
