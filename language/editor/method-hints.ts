@@ -78,9 +78,7 @@ function costsOn(body: Body, declaration: ast.KindDeclaration, file: ElaboratedF
     const checked = checkedBody(body);
     const costs = costsOfCalls(checked, usage?.first ?? { values: Object.fromEntries(defaults) }, kindOf);
     const atLast = new Map(usage?.last ? costsOfCalls(checked, usage.last, kindOf) : costs);
-    return costs.map(
-      ([call, text]) => [call, atLast.get(call) === text ? text : `${text} at the first point`] as const,
-    );
+    return costs.map(([call, text]) => [call, atLast.get(call) === text ? text : `${text} (first point)`] as const);
   } catch (error) {
     // The checks report the fault of a plugin; the hints are left out.
     if (error instanceof PluginFault) return [];

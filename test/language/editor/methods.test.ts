@@ -82,7 +82,7 @@ describe('the editor in a method', () => {
     }`;
     const lines = (await hinted(text)).join('\n');
     assert.match(lines, /computeTime every step»/);
-    assert.match(lines, /all-reduce of 1 MB every step at the first point»/);
+    assert.match(lines, /all-reduce of 1 MB every step \(first point\)»/);
   });
 
   it('offers and explains the words of its category', async () => {
