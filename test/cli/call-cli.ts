@@ -47,7 +47,8 @@ export async function inFolder(
     }
     await use({ path: folder, call: (args, parts) => call(args, folder, { cwd: folder, ...parts }) });
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    // Windows locks the working directory of a detached run until its process has exited.
+    await rm(folder, { recursive: true, force: true, maxRetries: 20 });
   }
 }
 

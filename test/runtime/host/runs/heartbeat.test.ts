@@ -27,7 +27,8 @@ describe('a run on a system without /proc', () => {
   });
 
   it('is not kept alive by a later process with the same id', function () {
-    if (!existsSync('/bin/ps')) this.skip();
+    // Wine sees the `ps` of Linux, but cannot look up its own processes with it.
+    if (process.platform === 'win32' || !existsSync('/bin/ps')) this.skip();
     assert.deepEqual(verdicts({ startedAt: performance.timeOrigin - WEEK }), [false, true, false]);
   });
 
