@@ -176,6 +176,17 @@ describe('a deadline after a long round stops the late workers on time', () => {
     ),
   );
 
+  itLong('if they fail, however many steps divide the same work', async () => {
+    const [coarse, fine] = await timesOf(
+      `late(rule) across workers(2, computeTime: [200 s / rule, 2000 s / rule], timeToFailure: 400 s, restart: 30 s)
+        for 3 * rule steps`,
+      [10, 4000],
+      method(''),
+    );
+    assert.ok(coarse > 3 * 500, 'a failure delays a round');
+    assert.equal(fine, coarse);
+  });
+
   // The fast pair needs 1.1 s per step, and 1 s for the last average.
   itLong('if they also communicate in pairs', () =>
     assertTimes(
