@@ -48,7 +48,7 @@ export const chartAxis = ({ label, unit, better }: FigureInfo | AxisInfo, scale:
   ...(better && { better }),
 });
 
-/** Whether a value has a position on a scale. Charts should keep other values too: drawings show or count them. */
+/** Whether a value has a position on a scale. On a logarithmic scale, 0 and negative values have none. */
 export function fitsScale(value: number | string, scale: Scale): boolean {
   return scale === 'linear' || typeof value === 'string' || value > 0;
 }
@@ -59,18 +59,24 @@ export interface PlaceOptions {
   /** Name of the figure on the y axis in the samples; `y` if absent. */
   readonly height?: string;
   readonly band?: Band;
+  /**
+   * Keeps 0 and negative values on a logarithmic scale, which are omitted by default. Drawings put 0 at the lower edge
+   * of the axis, and leave a gap for a negative value.
+   */
+  readonly keepNonPositive?: boolean;
 }
 
 /**
  * Samples at the same position are one point, because they only differ in axes that the plotted expression does not
- * read.
+ * read. A logarithmic scale omits 0 and negative values, unless `keepNonPositive` is set.
  */
 export function pointsOf(samples: readonly Sample[], options: PlaceOptions): ChartPoint[] {
-  const { yScale, height = 'y', band = 'none' } = options;
+  const { xScale, yScale, height = 'y', band = 'none', keepNonPositive = false } = options;
   const found = new Map<number | string, ChartPoint>();
   for (const { values, spread } of samples) {
     const [place, y] = [chartPlace(values.x), values[height]];
     if (place === undefined || typeof y !== 'number') continue;
+    if (!keepNonPositive && !(fitsScale(place, xScale) && fitsScale(y, yScale))) continue;
     found.set(place, { x: place, y, ...bandAround(spread?.[height], band, yScale) });
   }
   return [...found.values()];
@@ -138,14 +144,17 @@ function distinct<L extends { readonly name: string; readonly points: readonly u
   return found.size === 1 ? [{ ...filled[0], name: label }] : [...found.values()];
 }
 
-/** The x values to mark, each once per expression. */
-export function verticalsOf({ lists }: ChartData, xScale: Scale): { readonly name: string; readonly x: number }[] {
+/** The x values to mark, each once per expression. A logarithmic scale has no negative marks with any option. */
+export function verticalsOf(
+  { lists }: ChartData,
+  xScale: Scale,
+  { keepNonPositive = false }: Pick<PlaceOptions, 'keepNonPositive'> = {},
+): { readonly name: string; readonly x: number }[] {
+  const isMarked = (x: number) => (keepNonPositive ? !isOmitted(x, { scale: xScale }) : fitsScale(x, xScale));
   return (lists.xReference ?? []).flatMap(({ label, groups }) => {
     const named = groups.flatMap(({ name, samples }) =>
       samples.flatMap(({ values: { xReference: x } }) =>
-        typeof x === 'number' && !isOmitted(x, { scale: xScale })
-          ? [{ name: name ? `${label}, ${name}` : label, x }]
-          : [],
+        typeof x === 'number' && isMarked(x) ? [{ name: name ? `${label}, ${name}` : label, x }] : [],
       ),
     );
     const found = [...new Map(named.map((line) => [line.x, line])).values()];

@@ -49,7 +49,7 @@ references and measured points are drawn as in a \`line\` chart, with the band a
   examples: ['bar(x: alg, y: time)'],
   build: ({ x, y, yScale: wantedY, band }, data) => {
     const yScale = valueScale(wantedY, data);
-    const scales = { xScale: 'linear', yScale } as const;
+    const scales = { xScale: 'linear', yScale, keepNonPositive: true } as const;
     const bars = data.groups.map((group) => ({
       name: nameOfGroup(group, y),
       points: pointsOf(group.samples, { ...scales, band }),

@@ -74,12 +74,12 @@ speedup, is computed from their means. If one of the runs failed or has no value
   build: ({ x, y, xScale: wanted, yScale: wantedY, band }, data) => {
     const yScale = valueScale(wantedY, data);
     const xScale = sweepScale(wanted, placesIn(data.groups));
-    const scales = { xScale, yScale };
+    const scales = { xScale, yScale, keepNonPositive: true };
     const lines = data.groups.map((group) => ({
       name: nameOfGroup(group, y),
       points: pointsOf(group.samples, { ...scales, band }).sort(byX),
     }));
-    const verticals = verticalsOf(data, xScale);
+    const verticals = verticalsOf(data, xScale, scales);
     return {
       kind: 'line',
       title: data.title,

@@ -100,13 +100,14 @@ behind the points. Both axes then have the same scale.`,
       }),
     }));
     const { field } = data;
-    const verticals = verticalsOf(data, xScale);
+    const scales = { xScale, yScale, keepNonPositive: true };
+    const verticals = verticalsOf(data, xScale, scales);
     return {
       kind: 'scatter',
       title: data.title,
       x: chartAxis(x, xScale),
       y: chartAxis(y, yScale),
-      series: [...clouds, ...besides(data, { xScale, yScale })],
+      series: [...clouds, ...besides(data, scales)],
       ...(verticals.length > 0 && { verticals }),
       ...(over === 'contour' &&
         field && {
