@@ -1,12 +1,14 @@
 /**
- * Every example of the repository is checked and run completely, and its claims hold. A reduced run makes the first run
- * of each experiment in a few examples instead.
+ * Every example of the repository is checked and run completely: its claims hold, and its sentences equal their
+ * reference. A reduced run makes the first run of each experiment in a few examples instead.
  */
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import type { PlannedFile } from '../../runtime/api/plan.ts';
 import { createExperimentRun } from '../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { assertReference } from '../references/assert-reference.ts';
+import { reportsText } from '../references/report-text.ts';
 import { IS_REDUCED } from '../size.ts';
 import { analyzedExample } from './analyzed-example.ts';
 import { assertClaims } from './assert-claims.ts';
@@ -21,6 +23,12 @@ function assertFirstRuns({ plan }: PlannedFile): void {
   }
 }
 
+function assertReports(file: string, planned: PlannedFile): void {
+  const reports = assertClaims(planned, builtinCatalog);
+  for (const { charts } of reports) assert.ok(charts.length > 0);
+  assertReference(`examples/${file.replace('.syncline', '')}`, reportsText(reports));
+}
+
 describe('examples', () => {
   it('exist', () => assert.ok(files.includes('getting-started.syncline') && files.includes('multitree.syncline')));
 
@@ -31,7 +39,7 @@ describe('examples', () => {
       assert.deepEqual(issues, []);
       assert.ok(planned);
       if (IS_REDUCED) assertFirstRuns(planned);
-      else for (const { charts } of assertClaims(planned, builtinCatalog)) assert.ok(charts.length > 0);
+      else assertReports(file, planned);
     });
   }
 });
