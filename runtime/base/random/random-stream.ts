@@ -13,14 +13,47 @@ import { RandomWords } from './random-words.ts';
 /** Number of signs from one random word. The two weakest of its 32 bits are not used. */
 const SIGNS_PER_WORD = 30;
 
+/** Whether any of the streams that share this record has returned a number. */
+export interface StreamUsage {
+  isDrawn: boolean;
+}
+
+const USAGES = new WeakMap<RandomStream, StreamUsage>();
+
 /**
  * The stream for a purpose, such as `sample`, in repeat `repeat` of a run with the seed `seed`: xorshift128+ from the
  * first 128 bits of the SHA-256 of the three.
  */
 export function createStream(seed: number, repeat: number, purpose: string): RandomStream {
+  return createTrackedStream(seed, repeat, purpose, undefined);
+}
+
+/** The same stream, which reports its draws to `usage`. */
+export function createTrackedStream(
+  seed: number,
+  repeat: number,
+  purpose: string,
+  usage: StreamUsage | undefined,
+): RandomStream {
   const words = new RandomWords();
   writeSeed(seed, repeat, purpose, words.state);
-  return streamOf(words);
+  const stream = streamOf(words, usage);
+  if (usage) USAGES.set(stream, usage);
+  return stream;
+}
+
+/** A seed for further streams. Its parent counts as used only when one of them is. */
+export interface DerivedSeed {
+  readonly seed: number;
+  readonly usage?: StreamUsage;
+}
+
+export function deriveSeed(parent: RandomStream): DerivedSeed {
+  const usage = USAGES.get(parent);
+  const wasDrawn = usage?.isDrawn === true;
+  const seed = parent.integer(2 ** 31);
+  if (usage) usage.isDrawn = wasDrawn;
+  return { seed, usage };
 }
 
 /** Streams for one purpose after the other that share their memory: each ends with the call for the next. */
@@ -64,19 +97,23 @@ export function workerPurpose(purpose: string, worker: number): string {
   return worker === 0 ? purpose : `${purpose}/${worker}`;
 }
 
-function streamOf(words: RandomWords): RandomStream {
+function streamOf(words: RandomWords, usage: StreamUsage = { isDrawn: false }): RandomStream {
   let signs = 0;
   let nSigns = 0;
+  const used = (): RandomWords => {
+    usage.isDrawn = true;
+    return words;
+  };
   return {
-    uniform: () => drawUniform(words),
-    normal: () => drawNormal(words),
-    fillNormal: (out) => fillNormal(words, out),
+    uniform: () => drawUniform(used()),
+    normal: () => drawNormal(used()),
+    fillNormal: (out) => fillNormal(used(), out),
     fillSigns(out) {
       // Local variables stay in registers.
       let [left, bits] = [nSigns, signs];
       for (let i = 0; i < out.length; i++) {
         if (left === 0) {
-          bits = words.next() >>> (32 - SIGNS_PER_WORD);
+          bits = used().next() >>> (32 - SIGNS_PER_WORD);
           left = SIGNS_PER_WORD;
         }
         // A product instead of a branch, because random branches are mispredicted.
@@ -87,11 +124,14 @@ function streamOf(words: RandomWords): RandomStream {
       nSigns = left;
       signs = bits;
     },
-    fillWords: (out) => words.fill(out),
-    integer: (below) => drawInteger(words, below),
+    fillWords: (out) => used().fill(out),
+    integer: (below) => drawInteger(used(), below),
     save: () => [words.state[0], words.state[1], words.state[2], words.state[3], signs, nSigns],
     resume(saved) {
-      for (let i = 0; i < words.state.length; i++) words.state[i] = saved[i];
+      for (let i = 0; i < words.state.length; i++) {
+        // Another state means that a thread or an earlier attempt has drawn from this stream.
+        if (words.state[i] !== saved[i]) used().state[i] = saved[i];
+      }
       signs = saved[saved.length - 2];
       nSigns = saved[saved.length - 1];
     },

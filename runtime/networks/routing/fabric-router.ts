@@ -5,7 +5,7 @@ import { buildNetwork } from '../build/network-builder.ts';
 import { createRouter, distancesTo, type Router } from './routing.ts';
 
 /** A routing with its arguments and its seed. */
-export type Routing = ((network: Network) => FlowsOf) & Pick<RoutingDescriptor, 'alternatesPlanes'>;
+export type Routing = ((network: Network) => FlowsOf) & Pick<RoutingDescriptor, 'alternatesPlanes' | 'isRandom'>;
 
 /** The rounds of a training are many jobs on one network. */
 const routers = new WeakMap<Network, Router>();

@@ -119,7 +119,7 @@ export function seeded(catalog: Catalog, routing: BoundRouting | undefined, seed
       return flows;
     };
   };
-  return Object.assign(create, { alternatesPlanes: descriptor.alternatesPlanes });
+  return Object.assign(create, { alternatesPlanes: descriptor.alternatesPlanes, isRandom: descriptor.isRandom });
 }
 
 /** The schedule of a job with its routes, in the form that its engine can run. */

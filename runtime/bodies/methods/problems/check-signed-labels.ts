@@ -19,7 +19,7 @@ export function checkSignedLabels(
   const x = randomDirection(sizeOf(layers), 0);
   const gradient = new Float64Array(x.length);
   const lossOf = (feature: number, label: number): number =>
-    createLoss(body, values, kindOf, { nWorkers: 1 }, 0, { feature, label }).evaluate(
+    createLoss(body, values, kindOf, { nWorkers: 1 }, { seed: 0 }, { feature, label }).evaluate(
       layers,
       x,
       gradient,

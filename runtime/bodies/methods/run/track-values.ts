@@ -2,8 +2,10 @@
  * Follows, for each worker, what each variable of a running body waits for, and tells the clock at each call. Arithmetic
  * takes no time, so its result waits for all that its operands and the conditions around it wait for.
  */
+
 import type { Dependency } from '../../../api/sending.ts';
 import { AVAILABLE, joined } from '../../../training/clock/dataflow.ts';
+import { usesDeadline } from '../checks/adaptive-work.ts';
 import { allIn, blocksOf, callsIn, type Instruction, type InstructionOf, type Variable } from '../program.ts';
 import { readBy, variablesIn } from '../reads.ts';
 import { constantsOf } from '../words/word.ts';
@@ -22,7 +24,7 @@ export function createTracker(machine: Machine): Tracker | undefined {
   const averages = callsIn(program.instructions)
     .filter(({ word }) => word.sends === 'average')
     .map(({ word, source }) => constantsOf(word, source));
-  const hasDeadline = averages.some(({ deadline }) => deadline !== 0);
+  const hasDeadline = usesDeadline(program);
   // With a weight that is not constant, some workers may not send.
   const isNeeded = program.overlaps || hasDeadline || averages.some(({ weight }) => weight === undefined);
   const dataflow = isNeeded ? host.training?.setting.sending?.track(program.overlaps === true, hasDeadline) : undefined;
