@@ -23,6 +23,23 @@ describe('equivalent programs', () => {
     });
   }
 
+  it('give the results of a topology with a loop', async () => {
+    const subject = `topology star {
+      node leaf[4]
+      switch hub
+      for j in 0 ..< 4 { link leaf[j] <-> hub (bandwidth: (1 + j) * 1 GB/s) }
+    }
+    experiment e {
+      allreduce size on star using ring
+      vary size = [1 GB]
+    }`;
+    const comparisons = await compareRewrites(subject, seededStream('loop'));
+    assert.deepEqual(
+      comparisons.flatMap(({ failure }) => failure ?? []),
+      [],
+    );
+  });
+
   it('are told from different ones, with a small file', async () => {
     const lines = ['train quadratic([1]) with sgd(0.1) for 3 steps', 'let one = loss', 'let two = gradientNorm'];
     const [{ failure = '' }] = await compareRewrites(

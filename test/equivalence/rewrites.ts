@@ -82,6 +82,17 @@ const constantComponents = (places: Places): readonly ast.Call[] =>
 const literalsIn = (places: Places, node: AstNode): readonly AstNode[] =>
   places.literals().filter((literal) => isInside(literal, (outer) => outer === node));
 
+const isVariable = (node: unknown): node is AstNode & { name: string } =>
+  [ast.isAxis, ast.isLetDeclaration, ast.isBinding, ast.isParameter, ast.isState].some((is) => is(node));
+
+const bodyOf = (node: AstNode) => AstUtils.getContainerOfType(node, ast.isKindDeclaration);
+
+/** The literals of the bodies, whose variables share a frame; without a body, the literals of the experiment. */
+function literalsBesideVariables(places: Places): readonly AstNode[] {
+  const inBodies = places.literals().filter(bodyOf);
+  return inBodies.length > 0 ? inBodies : places.literals();
+}
+
 export const REWRITES: Readonly<Record<string, Rewrite>> = {
   'an expression moves into a column': (places, random) => several(places.terms(), random, asColumn(places)),
 
@@ -140,6 +151,15 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
     warnings: EXCEPTIONS.importedText.warnings,
   }),
 
+  'the loop variable of a constant takes a name from the place that reads it': (places, random) => ({
+    ...several(literalsBesideVariables(places), random, (node, name) => {
+      const variable = pick(random, places.all(isVariable, bodyOf(node) ?? places.experiment)).name;
+      const list = `let ${name} = [${variable} * ${textOf(node)} for ${variable} in [1, 7]]`;
+      return { text: `${name}[0]`, [pick(random, ['declaration', 'imported'])]: list };
+    }),
+    warnings: EXCEPTIONS.importedText.warnings,
+  }),
+
   'a component moves into a constant or an import': (places, random) => ({
     ...several(constantComponents(places), random, (node, name) => {
       const isDeclared = places.all(ast.isKindDeclaration, places.model).some((kind) => mentions(node, kind.name));
@@ -176,8 +196,6 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
   },
 
   'a variable takes a name that is in use': (places, random) => {
-    const isVariable = (node: unknown): node is AstNode & { name: string } =>
-      [ast.isAxis, ast.isLetDeclaration, ast.isBinding, ast.isParameter, ast.isState].some((is) => is(node));
     const variable = pick(random, places.all(isVariable, places.model));
     const isScope = (node: AstNode): node is AstNode =>
       [ast.isList, ast.isKindDeclaration, ast.isExperiment].some((is) => is(node));
