@@ -6,6 +6,7 @@ import type { ComputedCall, Experiment } from '../api/plan.ts';
 import type { SummaryRecord } from '../api/run.ts';
 import type { StepSamples } from '../api/training.ts';
 import { BodyError, createInterpreter, MOST_STATEMENTS } from '../base/compiler/interpreter.ts';
+import { argumentsKey } from '../base/expr/arguments-key.ts';
 import { evaluate, type Scope } from '../base/expr/evaluate.ts';
 import { FunctionError } from '../base/expr/evaluation-error.ts';
 import { createGrid } from '../base/expr/grid.ts';
@@ -51,10 +52,7 @@ export function createCallComputer(experiment: Experiment, catalog: Catalog): (r
         return error;
       }
     };
-    const value = cache.get(
-      JSON.stringify([name, ...values], (_, part) => (typeof part === 'number' ? [String(part)] : part)),
-      compute,
-    );
+    const value = cache.get(argumentsKey([name, ...values]), compute);
     return value instanceof BodyError || Number.isFinite(value) ? value : null;
   }
 

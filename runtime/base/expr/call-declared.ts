@@ -10,6 +10,7 @@ import { compileDeclaredCall } from '../compiler/compile-function.ts';
 import { BodyError, createInterpreter, type Frame, MOST_STATEMENTS } from '../compiler/interpreter.ts';
 import { sizeOfList } from '../compiler/list-memory.ts';
 import { createLruCache } from '../numbers/lru-cache.ts';
+import { argumentsKey } from './arguments-key.ts';
 import { writtenName } from './call-names.ts';
 import { EvaluationError, FunctionError } from './evaluation-error.ts';
 import type { CallExpr } from './walk.ts';
@@ -71,10 +72,7 @@ function createCallable(call: CallExpr, definition: FunctionDefinition): Callabl
 
   // Reports evaluate a column many times.
   const cache = createLruCache<Outcome>(MAX_CACHED_CALLS, weightOf);
-  return (args) => {
-    const key = JSON.stringify(args, (_, value) => (typeof value === 'number' ? [String(value)] : value));
-    return cache.get(key, () => outcomeOf(args));
-  };
+  return (args) => cache.get(argumentsKey(args), () => outcomeOf(args));
 }
 
 /** In the cache, a list counts as one more call for each thousand items. */

@@ -2,7 +2,7 @@
  * The calls of one plugin in checks, and their cached replies. A command waits for each reply. An editor waits briefly:
  * a slower call throws `PendingCall` and continues in the background, and a later check finds its reply in the cache.
  */
-import { argumentsKey } from '../../sdk/validation/arguments-key.ts';
+import { argumentsKey } from '../../base/expr/arguments-key.ts';
 import { PendingCall } from '../../sdk/validation/pending-call.ts';
 import { PluginFault } from '../../sdk/validation/plugin-fault.ts';
 import type { ProcessSpec } from './bridge.ts';

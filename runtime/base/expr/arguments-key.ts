@@ -1,4 +1,4 @@
-/** The key under which the result of a plugin's call is cached. */
+/** The key under which the result of a call is cached. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
