@@ -168,9 +168,21 @@ async function repeat({ original, text, file, current, environment, execute }: R
   if (outcome.end !== 'finished') return outcome;
   const compared = compareRecords(recordsIn(text, `${id}.jsonl`), outcome.records);
   const [changed = changedPlugin] = changedPaths(hashesOf(original), hashesOf(outcome.run));
-  const cause = changed ? `; ${changed} has changed` : '';
+  const changes = [...(changed ? [`${changed} has changed`] : []), ...changedVersions(original, outcome.run)];
+  const cause = changes.map((change) => `; ${change}`).join('');
   const note = `repeats run ${id}: ${compared?.text ?? 'it has no results to compare with'}${cause}`;
   return { ...outcome, verdict: { note, repeats: compared && { id, isSame: compared.isSame } } };
+}
+
+const VERSION_NAMES = { syncline: 'Syncline', node: 'Node', platform: 'the platform' };
+
+/** Each of them can change the results of the same texts. */
+function changedVersions(original: PastRun, repeated: PastRun): string[] {
+  return Object.entries(VERSION_NAMES).flatMap(([key, name]) => {
+    const before = original.versions?.[key];
+    const after = repeated.versions?.[key];
+    return before && after && before !== after ? [`${name} has changed from ${before} to ${after}`] : [];
+  });
 }
 
 /** `outer` is the environment of the project itself, where the folder of `--out` is. */
