@@ -1,11 +1,15 @@
 /** Runs commands in the folder of a released version, and finds what is missing today in their output. */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Category } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
-import { inFolder } from '../cli/call-cli.ts';
+import { type Folder, inFolder } from '../cli/call-cli.ts';
 import { startServer } from '../server/plain-client.ts';
+
+interface Project extends Folder {
+  json(...args: string[]): Promise<unknown>;
+}
 
 export interface Release {
   readonly folder: string;
@@ -13,6 +17,8 @@ export interface Release {
   before(this: void, name: string): string;
   /** Standard output of a command that exits with this code. It runs here, because most of a short command is the start of its process. */
   printed(this: void, code: number, ...args: readonly string[]): Promise<string>;
+  /** Runs commands in a copy of the project, with the store of runs and the saved files of `results`. */
+  inProject(this: void, results: string, use: (project: Project) => Promise<void>): Promise<void>;
 }
 
 export function released(commit: string): Release {
@@ -29,6 +35,18 @@ export function released(commit: string): Release {
       });
       return output;
     },
+    inProject: (results, use) =>
+      inFolder({}, (place) => {
+        cpSync(`${folder}/project`, place.path, { recursive: true });
+        cpSync(`${folder}/${results}/store`, path.join(place.path, '.syncline-runs'), { recursive: true });
+        cpSync(`${folder}/${results}/saved`, path.join(place.path, 'out'), { recursive: true });
+        const json = async (...args: string[]): Promise<unknown> => {
+          const { code, stdout, stderr } = await place.call([...args, '--format', 'json']);
+          assert.equal(code, 0, stderr);
+          return JSON.parse(stdout);
+        };
+        return use({ ...place, json });
+      }),
   };
 }
 
@@ -43,6 +61,13 @@ export function hasAll(then: Iterable<string>, now: Iterable<string>): void {
   const found = new Set(now);
   assert.deepEqual(
     [...new Set(then)].filter((name) => !found.has(name)),
+    [],
+  );
+}
+
+export function hasTexts(output: string, ...texts: string[]): void {
+  assert.deepEqual(
+    texts.filter((text) => !output.includes(text)),
     [],
   );
 }
@@ -67,6 +92,17 @@ export async function capabilities(): Promise<unknown> {
   const answer = (await server.request('initialize', params)) as { capabilities: unknown };
   server.child.kill();
   return answer.capabilities;
+}
+
+/** Like `contains`, but lists keep their order, and numbers may differ by rounding errors. */
+export function matches(now: unknown, then: unknown, at = ''): void {
+  if (typeof then === 'number') {
+    const isClose = typeof now === 'number' && Math.abs(now - then) <= 1e-9 * Math.abs(then);
+    assert.ok(isClose, `${at}: expected ${then}, found ${now}`);
+  } else if (then !== null && typeof then === 'object') {
+    for (const [name, item] of Object.entries(then))
+      matches((now as Record<string, unknown> | undefined)?.[name], item, `${at}.${name}`);
+  } else assert.equal(now, then, at);
 }
 
 /** Every field of `then` is in `now` with its value, and every item of a list in any order. */

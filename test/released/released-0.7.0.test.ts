@@ -1,42 +1,16 @@
 /** What 0.7.0 (046839c1) added keeps working: functions, budgets, own texts, fields of plugins, and their stored results. */
 
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import * as author from '../../runtime/sdk/plugin.ts';
-import { type Folder, inFolder } from '../cli/call-cli.ts';
 import { itLong, sample } from '../size.ts';
-import { contains, hasAll, keepsCommandsAndSettings, keepsOrder, released } from './compare.ts';
+import { contains, hasAll, hasTexts, keepsCommandsAndSettings, keepsOrder, released } from './compare.ts';
 
-const { folder, before, printed } = released('046839c1');
+const { before, printed, inProject } = released('046839c1');
 const offered = JSON.parse(before('offered.json'));
 const { killed, changed, sweep } = offered.ids;
-
-interface Project extends Folder {
-  json(...args: string[]): Promise<unknown>;
-}
-
-/** Runs commands in a copy of the project, with the store of runs and the saved files of `results`. */
-const inProject = (results: string, use: (project: Project) => Promise<void>): Promise<void> =>
-  inFolder({}, (place) => {
-    cpSync(`${folder}/project`, place.path, { recursive: true });
-    cpSync(`${folder}/${results}/store`, path.join(place.path, '.syncline-runs'), { recursive: true });
-    cpSync(`${folder}/${results}/saved`, path.join(place.path, 'out'), { recursive: true });
-    const json = async (...args: string[]): Promise<unknown> => {
-      const { code, stdout, stderr } = await place.call([...args, '--format', 'json']);
-      assert.equal(code, 0, stderr);
-      return JSON.parse(stdout);
-    };
-    return use({ ...place, json });
-  });
-
-function hasTexts(output: string, ...texts: string[]): void {
-  assert.deepEqual(
-    texts.filter((text) => !output.includes(text)),
-    [],
-  );
-}
 
 describe('compatibility with version 0.7.0', () => {
   for (const file of sample(['functions.syncline', 'budgets.syncline', 'texts.syncline'], 3))
@@ -95,6 +69,14 @@ describe('compatibility with version 0.7.0', () => {
       contains(await json('report', 'out'), { rows, charts, expectations }, 'out');
       assert.equal((await call(['runs', 'repeat'], { runsHere: false })).code, 0);
       contains(await json('runs', 'show'), { rows, charts, expectations }, 'repeated');
+    }),
+  );
+
+  itLong('a repeated run with a budget has the same numbers, and names the change of version', () =>
+    inProject('results', async ({ call }) => {
+      const { code, stdout } = await call(['runs', 'repeat', 'baseline']);
+      assert.equal(code, 0, stdout);
+      hasTexts(stdout, '0.7.0', '1.2.3');
     }),
   );
 
