@@ -54,6 +54,7 @@ up to \`rank\`, to 1e-14; repeated compression of the same matrix converges to i
   },
   examples: ['powerSgd', 'powerSgd(rank: 2)'],
   unbiased: () => false,
+  addsUp: true,
   messages: 2,
   compressesJointly: true,
   speed: ({ rank }) => 34e9 / rank,

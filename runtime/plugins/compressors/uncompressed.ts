@@ -13,6 +13,7 @@ include a run without compression.
   calledElsewhere: ['none', 'null', 'off', 'identity', 'dense'],
   examples: ['uncompressed'],
   unbiased: () => true,
+  addsUp: true,
   bits: (_values, dimension) => 32 * dimension,
   onDevice: 'build',
   build: () => ({ state: {}, compress: (gradient, out) => out.set(gradient) }),

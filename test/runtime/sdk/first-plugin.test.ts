@@ -7,6 +7,7 @@ import type { AnyDescriptor, Catalog } from '../../../runtime/api/descriptor.ts'
 import type { Transform } from '../../../runtime/api/method.ts';
 import { catalogWith } from '../../../runtime/host/plugins/catalog-with.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
+import { uncompressed } from '../../../runtime/plugins/compressors/uncompressed.ts';
 import { defineAlgorithm, defineOptimizer, gradientMethod, LR_PARAM } from '../../../runtime/sdk/plugin.ts';
 import { conformanceRulesOf } from '../../../runtime/sdk/testing/rules-of.ts';
 import { guarded } from '../../../runtime/sdk/validation/guard.ts';
@@ -35,6 +36,18 @@ const heavy = (update: Transform['update'], written?: string): AnyDescriptor =>
 
 const TRAINING = 'experiment e { train quadratic([1, 4]) with heavy(0.1) for 3 steps }';
 
+function adviceFor(kind: AnyDescriptor): string {
+  const { warn } = console;
+  const advice: string[] = [];
+  console.warn = (text) => advice.push(text);
+  try {
+    for (const { check } of conformanceRulesOf(kind)) check();
+  } finally {
+    console.warn = warn;
+  }
+  return advice.join('\n');
+}
+
 describe('a first plugin', () => {
   itLong('passes the conformance rules with short documentation and a one-step all-reduce', () => {
     const pairwise = defineAlgorithm({
@@ -60,15 +73,13 @@ describe('a first plugin', () => {
         },
       }),
     });
-    const { warn } = console;
-    const advice: string[] = [];
-    console.warn = (text) => advice.push(text);
-    try {
-      for (const { check } of conformanceRulesOf(pairwise)) check();
-    } finally {
-      console.warn = warn;
-    }
-    assert.match(advice.join('\n'), /^advice: expected a `summary`/);
+    assert.match(adviceFor(pairwise), /^advice: expected a `summary`/);
+  });
+
+  it('is advised to state `addsUp` in a compressor', () => {
+    const { addsUp: _, ...unstated } = uncompressed;
+    assert.match(adviceFor(unstated), /^advice: expected `addsUp` in `uncompressed`/);
+    for (const addsUp of [true, false]) assert.equal(adviceFor({ ...unstated, addsUp }), '');
   });
 
   it('is warned if it returns a vector, and never writes the argument', async () => {
