@@ -14,7 +14,7 @@ import { createPointScopes, NoValue } from '../base/expr/point-scope.ts';
 import { namesIn, namesRead } from '../base/expr/walk.ts';
 import { createLruCache } from '../base/numbers/lru-cache.ts';
 import { computeValue } from '../bodies/compute-value.ts';
-import { callsWithCurves } from '../report/curves-of-calls.ts';
+import { callsWithCurves } from '../report/curves/curves-of-calls.ts';
 import { createConstancyTest } from '../report/statistics/constant-metrics.ts';
 import { samplesIn } from '../report/statistics/curves.ts';
 import { isIncomplete, outcomeOfRun } from '../report/statistics/outcomes.ts';

@@ -13,8 +13,8 @@ import { sameValue } from '../base/expr/same-value.ts';
 import { compareTolerantly } from '../base/expr/tolerant.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { equalWithinRounding } from '../base/numbers/rounding.ts';
-import type { DifferenceAt } from './seed-noise.ts';
 import { type Comparison, decidingSides, holdsFor } from './statistics/bounds.ts';
+import type { DifferenceAt } from './statistics/seed-noise.ts';
 
 export type Assessment =
   | {

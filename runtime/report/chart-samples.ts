@@ -11,7 +11,7 @@ import type { Scope } from '../base/expr/evaluate.ts';
 import { namesIn, namesRead } from '../base/expr/walk.ts';
 import { PROGRESS_METRICS } from '../charts/drawing/progress-metrics.ts';
 import { PLACE } from './chart-groups.ts';
-import { type CurveSamples, curveSamples } from './curve-samples.ts';
+import { type CurveSamples, curveSamples } from './curves/curve-samples.ts';
 import { type Asked, STEP, sampleAt, valuesAt } from './point-samples.ts';
 import type { Results } from './results.ts';
 import { cellOf } from './rows.ts';

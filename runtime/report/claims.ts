@@ -14,14 +14,14 @@ import { digitsBeside } from '../base/units/distinct-digits.ts';
 import { commonSystem, DIGITS, formatQuantity } from '../base/units/format.ts';
 import { unitBesideLimit } from '../base/units/measured-text.ts';
 import { type Assessment, assess, type Known, worse } from './assess.ts';
-import { assessAtEnds, hasRanges } from './ends-of-ranges.ts';
 import { freeAxes } from './free-axes.ts';
+import { assessAtEnds, hasRanges } from './plans/ends-of-ranges.ts';
 import { axisValueAt, type Results } from './results.ts';
-import { createDifferences, describeDifference } from './seed-noise.ts';
 import { assessAtBisectionBounds, readsBisection } from './statistics/bisection-bounds.ts';
 import { valueOrMissing } from './statistics/bounds.ts';
 import { noteOnAveraging, noteOnDirection } from './statistics/claim-notes.ts';
 import { describeOutcomes } from './statistics/outcomes.ts';
+import { createDifferences, describeDifference } from './statistics/seed-noise.ts';
 
 /** `place` is the position of the claim in the source. */
 export function judge(written: Claim, results: Results, columns: readonly Column[], place?: Place): ClaimResult {

@@ -3,7 +3,7 @@ import type { Sample } from '../api/chart.ts';
 import type { Expr } from '../api/expr.ts';
 import type { Figure } from '../api/plan.ts';
 import type { Cell } from '../api/report.ts';
-import { isRanged } from './ends-of-ranges.ts';
+import { isRanged } from './plans/ends-of-ranges.ts';
 import { axisValueAt, type Results } from './results.ts';
 import { valueOrMissing } from './statistics/bounds.ts';
 import type { Estimate, Estimator } from './statistics/estimates.ts';

@@ -1,20 +1,20 @@
 /** Evaluates the figures of a chart along the runs of one point. The seeds are compared at equal values of x. */
 
-import type { Sample } from '../api/chart.ts';
-import type { Expr } from '../api/expr.ts';
-import { isOperation } from '../api/operations.ts';
-import { budgetOf, type Experiment } from '../api/plan.ts';
-import { exceeds } from '../api/progress.ts';
-import type { SummaryRecord } from '../api/run.ts';
-import { rangeNames } from '../api/training.ts';
-import { PLACE } from './chart-groups.ts';
+import type { Sample } from '../../api/chart.ts';
+import type { Expr } from '../../api/expr.ts';
+import { isOperation } from '../../api/operations.ts';
+import { budgetOf, type Experiment } from '../../api/plan.ts';
+import { exceeds } from '../../api/progress.ts';
+import type { SummaryRecord } from '../../api/run.ts';
+import { rangeNames } from '../../api/training.ts';
+import { PLACE } from '../chart-groups.ts';
+import { type Asked, sampleAt } from '../point-samples.ts';
+import type { FigureOf, Results } from '../results.ts';
+import { isNonlinear } from '../rough-values.ts';
+import { type CurveGrid, curveGrid, endOf } from '../statistics/curve-grid.ts';
+import { curveOf, type PlacedCurve, type Samples, STORED_PRECISION, valueOnCurve } from '../statistics/curves.ts';
+import { createEstimator } from '../statistics/estimates.ts';
 import { createCurveReader } from './curve-reader.ts';
-import { type Asked, sampleAt } from './point-samples.ts';
-import type { FigureOf, Results } from './results.ts';
-import { isNonlinear } from './rough-values.ts';
-import { type CurveGrid, curveGrid, endOf } from './statistics/curve-grid.ts';
-import { curveOf, type PlacedCurve, type Samples, STORED_PRECISION, valueOnCurve } from './statistics/curves.ts';
-import { createEstimator } from './statistics/estimates.ts';
 
 /** One seed at all its stored steps. */
 export interface SeedCurve extends PlacedCurve {

@@ -12,7 +12,7 @@ import { countPoints } from '../../base/expr/grid.ts';
 import { namesIn } from '../../base/expr/walk.ts';
 import { learningRatesIn } from './learning-rates.ts';
 
-export interface Comparison {
+export interface TunedAxes {
   readonly method: ReportColumn;
   /** The lines whose best values are chosen for each method. */
   readonly settings: readonly AxisGroup[];
@@ -25,7 +25,7 @@ export interface Comparison {
 /** Larger experiments get the default charts of a sweep. */
 const LIMITS = { points: 2000, lines: 16, facets: 12 } as const;
 
-export function comparisonOf(experiment: Experiment): Comparison | undefined {
+export function tunedAxesOf(experiment: Experiment): TunedAxes | undefined {
   const { run, axes, search } = experiment;
   const methods = methodLines(experiment).find((line) => rowsOf(line).length > 1);
   if (!methods || !isOperation('train', run)) return undefined;
@@ -56,7 +56,7 @@ export function comparisonOf(experiment: Experiment): Comparison | undefined {
 /** Whether the default charts need the curves of all seeds. It also takes the experiment of a single trial. */
 export const comparesCurves = (experiment: Experiment): boolean =>
   experiment.charts.length === 0 &&
-  (experiment.search ? methodLines(experiment).length > 0 : comparisonOf(experiment) !== undefined);
+  (experiment.search ? methodLines(experiment).length > 0 : tunedAxesOf(experiment) !== undefined);
 
 /** The varied lines with names or kinds that the optimizer reads, outermost first. */
 function methodLines(experiment: Experiment): readonly AxisGroup[] {

@@ -1,13 +1,13 @@
 /** Reports cannot call plugins, so the runs compute a call at each sample if its curve is drawn or read. */
-import type { Expr } from '../api/expr.ts';
-import type { Chart, Experiment } from '../api/plan.ts';
-import { asCurveValue } from '../base/expr/curve-value.ts';
-import { namesRead, subexpressions } from '../base/expr/walk.ts';
-import { figuresOf, resultExpressions } from './asked-columns.ts';
-import { isOverSteps, withStoredCurves } from './chart-samples.ts';
-import type { Results } from './results.ts';
-import { createConstancyTest } from './statistics/constant-metrics.ts';
-import { samplesIn } from './statistics/curves.ts';
+import type { Expr } from '../../api/expr.ts';
+import type { Chart, Experiment } from '../../api/plan.ts';
+import { asCurveValue } from '../../base/expr/curve-value.ts';
+import { namesRead, subexpressions } from '../../base/expr/walk.ts';
+import { figuresOf, resultExpressions } from '../asked-columns.ts';
+import { isOverSteps, withStoredCurves } from '../chart-samples.ts';
+import type { Results } from '../results.ts';
+import { createConstancyTest } from '../statistics/constant-metrics.ts';
+import { samplesIn } from '../statistics/curves.ts';
 
 /** The names of the computed calls whose curves the runs must store. */
 export function callsWithCurves(experiment: Experiment): readonly string[] {

@@ -3,11 +3,11 @@
  * of the batch, of the optimizer and of the loss, and the time of a step. Points that share the range of a source move
  * together, and all others independently.
  */
-import type { Expr } from '../api/expr.ts';
-import type { Column } from '../api/plan.ts';
-import type { Metrics, SummaryRecord } from '../api/run.ts';
-import { type Assessment, assess, worse } from './assess.ts';
-import type { Results } from './results.ts';
+import type { Expr } from '../../api/expr.ts';
+import type { Column } from '../../api/plan.ts';
+import type { Metrics, SummaryRecord } from '../../api/run.ts';
+import { type Assessment, assess, worse } from '../assess.ts';
+import type { Results } from '../results.ts';
 
 type End = 'Low' | 'High';
 type Source = 'batch' | 'optimizer' | 'tokens' | 'step' | 'loss';

@@ -3,15 +3,15 @@
  * so that the noise which they share does not count.
  */
 
-import type { Expr } from '../api/expr.ts';
-import type { Column } from '../api/plan.ts';
-import type { SeedDifference } from '../api/report.ts';
-import type { Scope } from '../base/expr/evaluate.ts';
-import { foldWithoutInterval, intervalByJackknife } from '../base/expr/intervals.ts';
-import { compareWithinRounding } from '../base/numbers/rounding.ts';
-import { formatQuantity } from '../base/units/format.ts';
-import type { Results } from './results.ts';
-import { boundsOf, type Comparison } from './statistics/bounds.ts';
+import type { Expr } from '../../api/expr.ts';
+import type { Column } from '../../api/plan.ts';
+import type { SeedDifference } from '../../api/report.ts';
+import type { Scope } from '../../base/expr/evaluate.ts';
+import { foldWithoutInterval, intervalByJackknife } from '../../base/expr/intervals.ts';
+import { compareWithinRounding } from '../../base/numbers/rounding.ts';
+import { formatQuantity } from '../../base/units/format.ts';
+import type { Results } from '../results.ts';
+import { boundsOf, type Comparison } from './bounds.ts';
 
 /** `undefined` without several seeds, and for figures that have no interval. */
 export type DifferenceAt = (comparison: Comparison, point: number) => SeedDifference | undefined;
