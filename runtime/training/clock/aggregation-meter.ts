@@ -55,7 +55,7 @@ export function createAggregationMeter({ channels, speed, scale, server }: Aggre
         if (channels.dataflow?.overlaps) notes.add(OVERLAPPED);
         if (server) {
           const update = server.extendUpdate(ticks);
-          ledger.receive(update.worker, update.at, ticks, null);
+          ledger.now[update.worker] = update.at;
         } else ledger.compute(worker, ticks, 0, 'aggregation');
       }
     },

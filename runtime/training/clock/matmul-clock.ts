@@ -55,7 +55,7 @@ export function createMatmulClock({
       if (updateTicks === 0) return;
       if (server) {
         const { worker, at } = server.extendUpdate(updateTicks);
-        ledger.receive(worker, at, updateTicks, null);
+        ledger.now[worker] = at;
       } else for (const worker of everyone) ledger.compute(worker, updateTicks, 0, 'update');
       updateTicks = 0;
     },

@@ -30,9 +30,9 @@ export interface Served {
   worker: number;
   /** The workers that begin their next gradient at the iterate after this one. */
   beginning: readonly number[];
-  /** For the last cycle of the worker, in ticks: its compute time, and the time of its download, its upload and the server's update. */
+  /** For the last cycle of the worker, in ticks: its compute time, and the time of its download and its upload. */
   computed: number;
-  waited: number;
+  inTransit: number;
   /** B, of all messages since the previous gradient was processed. */
   sent: number;
   /** Number of steps since the worker received its iterate. */
@@ -84,6 +84,8 @@ export function createServer({
   const releasedAt = new Float64Array(nWorkers);
   const startedAt = new Float64Array(nWorkers);
   const doneAt = new Float64Array(nWorkers);
+  /** Ticks, by worker: the duration of its last upload that the server has processed. */
+  const uploading = new Float64Array(nWorkers);
   /** The number of processed gradients of each worker, and the step of its iterate. */
   const taken = new Float64Array(nWorkers);
   const version = new Float64Array(nWorkers);
@@ -92,7 +94,7 @@ export function createServer({
   const [FREE, STEPS, LEAST] = [0, 1, 2];
   let disconnected: Error | undefined;
   let beginning: number[] = [];
-  const served: Served = { worker: 0, beginning, computed: 0, waited: 0, sent: 0, staleness: 0, at: 0 };
+  const served: Served = { worker: 0, beginning, computed: 0, inTransit: 0, sent: 0, staleness: 0, at: 0 };
 
   /** Sends a message from a worker to the servers, or `back`. Each of several servers has an equal share of the message. */
   function send(direction: 'to' | 'back', worker: number, from: number): number {
@@ -162,14 +164,16 @@ export function createServer({
       if (doing[worker] === RECEIVES) {
         // Behind a long queue, a cycle can begin before its times are drawn. The previous cycle stands in for it.
         const busy = Math.max(0, end - due);
-        const computed = Math.min(computing[worker], Math.max(0, busy - (startedAt[worker] - releasedAt[worker])));
+        const download = Math.min(busy, startedAt[worker] - releasedAt[worker]);
+        const computed = Math.min(computing[worker], busy - download);
         sum.computing += computed;
-        sum.communicating += busy - computed;
+        sum.communicating += download + Math.min(uploading[worker], busy - download - computed);
         continue;
       }
-      const uploadFrom = doing[worker] === SENDS && due < Infinity ? doneAt[worker] : due;
+      const isSent = doing[worker] === SENDS && due < Infinity;
+      const upload = isSent ? Math.min(end, due) - doneAt[worker] : Math.min(end - due, uploading[worker]);
       sum.computing += Math.min(computing[worker], Math.max(0, end - startedAt[worker]));
-      sum.communicating += Math.min(end, startedAt[worker]) - releasedAt[worker] + Math.max(0, end - uploadFrom);
+      sum.communicating += Math.min(end, startedAt[worker]) - releasedAt[worker] + Math.max(0, upload);
     }
     return sum;
   }
@@ -182,6 +186,7 @@ export function createServer({
       releasedAt,
       startedAt,
       doneAt,
+      uploading,
       taken,
       version,
       server,
@@ -229,7 +234,8 @@ export function createServer({
           served.worker = worker;
           served.beginning = beginning;
           served.computed = computing[worker];
-          served.waited = end - doneAt[worker] + (startedAt[worker] - releasedAt[worker]);
+          uploading[worker] = now - doneAt[worker];
+          served.inTransit = uploading[worker] + (startedAt[worker] - releasedAt[worker]);
           served.staleness = server[STEPS] - version[worker];
           served.at = end;
           server[FREE] = end;

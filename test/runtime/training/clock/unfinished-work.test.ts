@@ -8,7 +8,6 @@ describe('the work in progress at the end of a run', () => {
   for (const [training, claim] of [
     [`sgd(0.01) across workers(4, ${ASYNCHRONOUS})`, 'idleShare == 0 and computeTime == 50 s'],
     [`localSgd(0.01, period: 2) across workers(4, ${ASYNCHRONOUS})`, 'idleShare == 0 and computeTime == 50 s'],
-    [`sgd(0.01) across workers(4, ${ASYNCHRONOUS}, serverTime: 3 s)`, 'idleShare < 1e-9'],
     [
       `sgd(0.01) across workers(4, ${ASYNCHRONOUS}, gradient: 1 GB) on switched(4, bandwidth: 1 GB/s) using parameterServer`,
       'idleShare < 1e-9',
