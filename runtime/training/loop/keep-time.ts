@@ -48,7 +48,6 @@ export function payloadMeter(
 ): PayloadMeter {
   const { inFlight } = clock;
   const { payload, now } = clock.ledger;
-  const { talks, exchanges = 1, reductions = 1, meets, hasFlowTime } = facts;
   const reducedUntil = reductionCounter(facts);
   function sent(nSteps: number): Payload {
     const unreported = reportsSteps ? undefined : declaredPayload(declared, reducedUntil, nSteps);
@@ -70,9 +69,23 @@ export function payloadMeter(
       };
     },
     isInFlight: () => inFlight.rounds > 0,
-    isInEveryStep: talks === 'neighbours' ? exchanges > 0 || Boolean(meets || hasFlowTime) : reductions >= 1,
+    isInEveryStep: communicatesInEveryStep(facts),
   };
 }
+
+function communicatesInEveryStep({
+  talks,
+  exchanges = 1,
+  reductions = 1,
+  meets,
+  hasFlowTime,
+}: OptimizerFacts): boolean {
+  return talks === 'neighbours' ? exchanges > 0 || Boolean(meets || hasFlowTime) : reductions >= 1;
+}
+
+/** Whether a method sends to neighbors, but may take local steps in between. */
+export const maySkipGossip = (facts: OptimizerFacts): boolean =>
+  facts.talks === 'neighbours' && !facts.sendsNothing && !communicatesInEveryStep(facts);
 
 export function keepTime(
   clock: RunClock,

@@ -2,14 +2,15 @@
 import type { Pruner } from '../train.ts';
 import type { ObservedRun, Observer } from './observer.ts';
 
-export function observePruner(run: ObservedRun, pruner: Pruner): Observer {
+/** `mayHaveArrived`: whether an earlier step may turn out to be the end of the run, which can then still win. */
+export function observePruner(run: ObservedRun, pruner: Pruner, mayHaveArrived?: () => boolean): Observer {
   let due = pruner.after(0);
   return {
     nextStep: () => due,
     prepare: (step) => step === due,
     observe(step) {
       if (step !== due || run.isLast) return undefined;
-      if (pruner.stops(run.metrics(step))) return { ...run.resultAt(step), isStopped: true };
+      if (pruner.stops(run.metrics(step)) && !mayHaveArrived?.()) return { ...run.resultAt(step), isStopped: true };
       due = pruner.after(step);
       return undefined;
     },
