@@ -35,26 +35,31 @@ export function createDownloads(parts: ChannelParts, values: readonly Dependency
   /** The senders of a mean take turns in serving it. Each of several parameter servers has its share. */
   function fetchTogether(means: ReadonlyMap<number, MissedMean>): void {
     const [first] = means.values();
-    const { call, servers } = first;
+    const { call } = first;
     const paths: Path[] = [];
     const starts: number[] = [];
+    const sizes: number[] = [];
     let turn = 0;
-    for (const [to, { senders, at, isDelayed }] of means) {
+    for (const [to, { senders, servers, size, at, isDelayed }] of means) {
       for (const from of servers ?? [senders[turn++ % senders.length]]) {
         if (from === to) continue;
         paths.push(first.paths(from, to));
+        sizes.push(size / (servers?.length ?? 1));
         starts.push(isDelayed ? at : Math.max(at, askedAt[to]));
       }
     }
     if (paths.length === 0) return;
-    const size = first.size / (servers?.length ?? 1);
-    const flights = (servers ? transport.serve : transport.send)(paths, size, starts);
+    const flights = (first.servers ? transport.serve : transport.send)(paths, sizes, starts);
     const finite = first.isCancellable ? flights.filter(({ duration }) => duration < Infinity) : arriving(flights);
     for (const flight of flights) latest[flight.path.to][call].flights.push(flight);
     for (const to of means.keys()) waits[to] += Math.max(0, lastArrivalOf(latest[to][call].flights) - now[to]);
     notes.add(ONLY_IN_BODIES);
     ledger.record(flights, 'download', true);
-    journal?.addFlights(finite, size, false);
+    journal?.addFlights(
+      finite,
+      sizes.filter((_, k) => flights[k].duration < Infinity),
+      false,
+    );
     ledger.receiveLast(finite, 'download');
   }
 

@@ -4,6 +4,7 @@
  */
 import type { Ledger } from './ledger.ts';
 import { Occupancy, type OccupancyParts } from './links/occupancy.ts';
+import type { Sizes } from './links/sizes.ts';
 import { arrivalOf, arriving, createTransport, type Flight, type Transport } from './links/transport.ts';
 import { snapped } from './ticks.ts';
 
@@ -20,8 +21,8 @@ export interface Call {
 
 export interface Journal {
   add(call: Call): void;
-  /** The messages of one call, of `size` B each. */
-  addFlights(flights: readonly Flight[], size: number, isExact: boolean): void;
+  /** The messages of one call. */
+  addFlights(flights: readonly Flight[], sizes: Sizes, isExact: boolean): void;
   /** The duration of the recorded work from `start` on. It first took `original`. */
   repeat(start: number, original: number): number;
   /** A checkpoint is complete at this time. */
@@ -99,14 +100,14 @@ export function createJournal(ledger: Ledger, network: OccupancyParts): Journal 
 
   return {
     add,
-    addFlights(flights, size, isExact) {
+    addFlights(flights, sizes, isExact) {
       if (!isRecording() || flights.length === 0) return;
       const paths = flights.map(({ path }) => path);
       add({
         entries: paths.map(({ from, to }) => ({ senders: [from], receivers: [to] })),
         start: flights[0].start,
         isExact,
-        repeat: (transport, starts) => arriving(transport.send(paths, size, starts)).map(arrivalOf),
+        repeat: (transport, starts) => arriving(transport.send(paths, sizes, starts)).map(arrivalOf),
       });
     },
     repeat(start, original) {

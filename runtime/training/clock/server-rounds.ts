@@ -5,12 +5,14 @@
 import type { CollectiveMessage, Path, ServerTraffic } from '../../api/traffic.ts';
 import type { Admission, AdmissionRule } from './admission.ts';
 import type { ChannelParts } from './channels.ts';
+import { type ChannelMessages, groupMessages, messageOf } from './group-messages.ts';
 import { arriving, bytesOf, type Flight, lastArrivalOf, type Transport } from './links/transport.ts';
-import { resultSize } from './payload.ts';
 import type { Timing } from './run-collective.ts';
 import { toleranceAt } from './ticks.ts';
 
 type Groups = readonly (readonly number[])[];
+
+type RoundMessage = CollectiveMessage & ChannelMessages;
 
 export interface Arrivals {
   /** When a client can upload. */
@@ -27,7 +29,7 @@ export interface ServerRounds {
    * round if some group cannot have servers.
    */
   open(
-    message: CollectiveMessage,
+    message: RoundMessage,
     groups: Groups,
     arrivals: Arrivals,
     rule: AdmissionRule,
@@ -65,15 +67,15 @@ const withoutEffect = (line: string): string =>
 
 /** `getsLateReply`: whether a late client is sent the reply too. Otherwise it downloads it when it needs it. */
 export function createServerRounds(
-  { ledger, transport, journal, notes, lateness, everyone }: ChannelParts,
+  { ledger, transport, journal, notes, lateness, everyone, step }: ChannelParts,
   traffic: ServerTraffic,
   getsLateReply: (worker: number, at: number) => boolean = () => false,
 ): ServerRounds {
-  let current: { readonly message: CollectiveMessage; readonly groups: readonly Group[] } | undefined;
+  let current: { readonly message: RoundMessage; readonly groups: readonly Group[] } | undefined;
   let lateReplies = new Map<number, readonly Flight[]>();
 
-  const uploadSize = ({ sending, gatheredAfter = 0 }: CollectiveMessage): number =>
-    (sending.size + gatheredAfter / everyone.length) / traffic.ranks.length;
+  const uploadSize = (message: RoundMessage, worker: number): number =>
+    (messageOf(message, worker, step()).size + (message.gatheredAfter ?? 0) / everyone.length) / traffic.ranks.length;
   const sliceOf = (flights: readonly Flight[], client: number): readonly Flight[] =>
     flights.slice(client * traffic.ranks.length, (client + 1) * traffic.ranks.length);
 
@@ -89,7 +91,7 @@ export function createServerRounds(
     return { servers, clients, deadline: 0 };
   }
 
-  function upload(message: CollectiveMessage, groups: readonly Group[]): void {
+  function upload(message: RoundMessage, groups: readonly Group[]): void {
     const pathOf = traffic.paths(message.sending);
     const paths: Path[] = [];
     const starts: number[] = [];
@@ -101,7 +103,8 @@ export function createServerRounds(
         }
       }
     }
-    const flights = transport.serve(paths, uploadSize(message), starts);
+    const sizes = paths.map(({ from }) => uploadSize(message, from));
+    const flights = transport.serve(paths, sizes, starts);
     let k = 0;
     for (const { clients } of groups) for (const client of clients) client.uploads = sliceOf(flights, k++);
   }
@@ -157,7 +160,7 @@ export function createServerRounds(
   }
 
   function reply(
-    message: CollectiveMessage,
+    message: RoundMessage,
     { servers, clients }: Group,
     closed: ReturnType<typeof close>,
     members: readonly number[],
@@ -170,11 +173,16 @@ export function createServerRounds(
     const paths: Path[] = [];
     for (const { worker, isSeparate } of receivers)
       for (const server of servers) paths.push(pathOf(server, worker, isSeparate ? 'to' : undefined));
-    const size = (resultSize(message.sending, admitted.length) + (message.gatheredAfter ?? 0)) / servers.length;
+    const senders = admitted.map(({ worker }) => worker);
+    const { result, results } = groupMessages(message, senders, step());
+    const shareOf = (size: number): number => (size + (message.gatheredAfter ?? 0)) / servers.length;
+    const sizes = results
+      ? receivers.flatMap((_, k) => servers.map(() => shareOf(results[k] ?? result)))
+      : shareOf(result);
     const sendAll = (on: Transport, start: number) =>
       on.serve(
         paths,
-        size,
+        sizes,
         paths.map(() => start),
       );
     const endOf = (all: readonly Flight[]): number =>
@@ -196,7 +204,7 @@ export function createServerRounds(
       const isExact = isBlocking && late.length === 0;
       journal.addFlights(
         admitted.flatMap(({ uploads }) => uploads),
-        uploadSize(message),
+        admitted.flatMap(({ worker }) => servers.map(() => uploadSize(message, worker))),
         isExact,
       );
       const repeat = (on: Transport, [start]: readonly number[]): readonly number[] => {

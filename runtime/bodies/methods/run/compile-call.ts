@@ -48,8 +48,8 @@ export function compileMessage(
   const { host, frames, program } = machine;
   const isInEveryStep = unconditional(program.instructions).has(instruction);
   const replyKind = replyOfAverage(program, instruction, own)?.kind;
-  const reply = replyKind && compileReply(replyKind, machine);
-  const site = { host, worker: 0, isOwn: target.isOwn, isInEveryStep, reply };
+  const replies = replyKind && compileReplies(replyKind, machine, own.has(instruction));
+  const site = { host, worker: 0, isOwn: target.isOwn, isInEveryStep, replies };
   const [slot, slots] = [machine.slot(target), args.map(machine.slot)];
   const argsOf = frames.map((): unknown[] => []);
   const byPass = new Map<number, CallOfAll>();
@@ -70,16 +70,19 @@ export function compileMessage(
   return target.form === 'plain' && currentDevice() ? (workers) => withDevice(undefined, () => send(workers)) : send;
 }
 
-function compileReply(expr: Expr, { compile, frames, host }: Machine): Site['reply'] {
+/** `isOwn`: whether the mean differs between workers, so that its compressor can differ too. */
+function compileReplies(expr: Expr, { compile, frames, host }: Machine, isOwn: boolean): Site['replies'] {
   const kindIn = compile(expr);
-  let compressor: Tensor['sentAs'];
+  const compressors = frames.map((): Tensor['sentAs'] => undefined);
   let isSettled = false;
-  return () => {
-    const kind = isSettled ? undefined : (kindIn(frames[0]) as BoundKind | undefined);
-    if (!kind) return compressor;
+  function compressorIn(frame: Frame): Tensor['sentAs'] {
+    const kind = kindIn(frame) as BoundKind | undefined;
     // An optimizer has the same arguments in every call.
-    isSettled = kind.descriptor.category === 'optimizer';
-    compressor = replyCompressor(kind, trainingOf(host).setting.facts);
-    return compressor;
+    isSettled = kind?.descriptor.category === 'optimizer';
+    return kind && replyCompressor(kind, trainingOf(host).setting.facts);
+  }
+  return () => {
+    if (isOwn) return frames.map(compressorIn);
+    return isSettled ? compressors : compressors.fill(compressorIn(frames[0]));
   };
 }

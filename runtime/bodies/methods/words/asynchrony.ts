@@ -1,8 +1,7 @@
 /** Words for methods without common steps: the origin of a late gradient, and meetings of two neighbors. */
 import type { Route } from '../../../api/sending.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
-import { type SingleMessages, singleMessages } from '../../../training/methods/workers/single-messages.ts';
-import { labelOf } from '../composed-compression.ts';
+import { singleMessages } from '../../../training/methods/workers/single-messages.ts';
 import {
   asTensor,
   copyInto,
@@ -13,6 +12,7 @@ import {
   type Tensor,
   tensorOn,
 } from '../tensor.ts';
+import { trackEncodings } from './encodings.ts';
 import { layersOfShape } from './kind-calls.ts';
 import { trainingOf } from './training.ts';
 import { type Host, type Meeting, SENT_PARAM, type Word } from './word.ts';
@@ -82,7 +82,8 @@ function meetingOf(host: Host): Meeting {
 }
 
 interface PairRoute extends Pick<Route, 'channel'> {
-  readonly messages: SingleMessages;
+  /** Replaces the value of a worker by what arrives, and sets the size of its message. */
+  send(worker: number, value: Tensor): void;
 }
 
 const PARTNER: Word = {
@@ -100,16 +101,24 @@ const PARTNER: Word = {
     const sent = [createTensor(), createTensor()];
     const results: Tensor[] = Array.from({ length: host.nWorkers }, () => sent[0]);
     const routes = new Map<string, PairRoute>();
-    function routeOf({ rows, columns }: Shape, isNumber: boolean, compressor: Tensor['sentAs']): PairRoute {
-      const key = `${rows} ${columns} ${labelOf(compressor)}`;
+    function routeOf({ rows, columns }: Shape, isNumber: boolean): PairRoute {
+      const key = `${rows} ${columns}`;
       const known = routes.get(key);
       if (known) return known;
       const layers = layersOfShape({ rows, columns }, host);
-      const message = { form: 'neighbours', count: rows * columns, layers, isNumber, compressor } as const;
-      const { messages, channel } = trainingOf(host).setting.sending?.route(message) ?? {};
-      // What the body has compressed is not compressed again.
-      const altering = compressor ? { ...messages, send: undefined } : messages;
-      const route = { channel, messages: singleMessages(altering, host.nWorkers, message.count) };
+      const message = { form: 'neighbours', count: rows * columns, layers, isNumber } as const;
+      const { messages, channel, encoder } = trainingOf(host).setting.sending?.route(message) ?? {};
+      const setEncoding = trackEncodings({ encoder }, host.nWorkers);
+      const attacked = singleMessages({ ...messages, send: undefined }, host.nWorkers, message.count);
+      const route: PairRoute = {
+        channel,
+        send(worker, { data, sentAs }) {
+          setEncoding(worker, sentAs);
+          // What the body has compressed is not compressed again.
+          if (!sentAs) messages?.send?.(worker, data);
+          attacked.send(worker, data);
+        },
+      };
       routes.set(key, route);
       return route;
     }
@@ -123,10 +132,9 @@ const PARTNER: Word = {
       copyInto(sent[1], second);
       [results[partner], results[sender]] = sent;
       if (sender === partner) return results;
-      const compressor = second.sentAs && first.sentAs;
-      const { messages, channel } = routeOf(first, typeof argsOf[sender][0] !== 'object', compressor);
-      messages.send(sender, sent[0].data);
-      messages.send(partner, sent[1].data);
+      const { send, channel } = routeOf(first, typeof argsOf[sender][0] !== 'object');
+      send(sender, sent[0]);
+      send(partner, sent[1]);
       if (partnerWaits) channel?.meet(sender, partner);
       else channel?.visit(sender, partner);
       return results;

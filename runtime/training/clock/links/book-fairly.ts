@@ -9,6 +9,7 @@ import { FairRates } from './fair-rates.ts';
 import { MinHeap } from './min-heap.ts';
 import type { Occupancy } from './occupancy.ts';
 import { SharedBooking, SharedCall } from './shared-booking.ts';
+import { type Sizes, sizeAt } from './sizes.ts';
 
 /** A link with more flows never acts through caps, because each of its events would change all of them. */
 const MAX_CAPPED_FLOWS = 32;
@@ -16,11 +17,11 @@ const MAX_CAPPED_FLOWS = 32;
 /** By id. They are reused, because most calls have the same links. */
 const knownLinks = new WeakMap<Occupancy, SharedLink[]>();
 
-/** All messages have `size` B, which must be positive, and at least one link. */
+/** All messages must have a positive size and at least one link. */
 export function bookFairly(
   occupancy: Occupancy,
   transfers: readonly Transfer[],
-  size: number,
+  sizes: Sizes,
   starts: readonly number[],
 ): readonly Booking[] {
   const call = new SharedCall();
@@ -30,7 +31,7 @@ export function bookFairly(
   const begins: number[] = [];
   for (let k = 0; k < transfers.length; k++) {
     const load = transfers[k].loadIn(occupancy.phaseAt(starts[k]));
-    const flow = newFlow(call, load, size);
+    const flow = newFlow(call, load, sizeAt(sizes, k));
     begins.push(occupancy.open(starts[k], load));
     flow.links = linksOf(flow, known, call);
     flows.push(flow);
