@@ -26,7 +26,7 @@ export function shownRuns(
   if (!point) return [];
   const seeds = byTime.filter((row) => names.every((name) => name === 'seed' || row[name] === point[name]));
   if (seeds.length < 2 || seeds[0].time === seeds[seeds.length - 1].time) return [{ axes: opened ?? placeOf(point) }];
-  // The same median as in the sentence on collisions.
+  // The seed that the sentence on collisions names.
   const [median, worst] = [seeds[seeds.length >> 1], seeds[seeds.length - 1]];
   const own = seeds.filter((row) => row.seed === opened?.seed);
   const labelOf = (row: PlaceOfPoint) =>

@@ -2,7 +2,9 @@
  * The measured times of PyTorch's gradients. They are shown next to the results but are not part of them, because the
  * same file and seed must give the same bytes.
  */
+
 import path from 'node:path';
+import { median } from 'simple-statistics';
 import type { TorchCalls } from '../../api/torch.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import type { PythonRequest } from './python-process.ts';
@@ -34,8 +36,8 @@ export function createGradientTimes() {
     },
     take(this: void): string | undefined {
       const parts = [...times].map(([what, seconds]) => {
-        const median = seconds.sort((a, b) => a - b)[(seconds.length - 1) >> 1];
-        return `\`computeTime: ${formatQuantity(Number(median.toPrecision(2)), 's')}\` (${what})`;
+        const rounded = Number(median(seconds).toPrecision(2));
+        return `\`computeTime: ${formatQuantity(rounded, 's')}\` (${what})`;
       });
       times.clear();
       return parts.length > 0 ? `median time of a gradient: ${parts.join(', ')}` : undefined;

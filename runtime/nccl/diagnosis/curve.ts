@@ -2,6 +2,7 @@
  * Measured times on a machine, and the times that the model of NCCL gives for them: on a sound machine, and with the
  * effect of a cause.
  */
+import { median } from 'simple-statistics';
 import type { Effect, Extent } from '../../api/cause.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { type Measured, PROGRAMS } from '../../collectives/schedule/collectives.ts';
@@ -73,7 +74,8 @@ export function transferShares(curve: Curve, effect?: Change): readonly number[]
 }
 
 export const mean = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0) / values.length;
-export const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1];
+/** It exceeds a limit if at least half of the values do. */
+export const upperMedian = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 /** One point for each size, with the median of its times, and at most `most` of them, which include both ends. */
 export function thinned(points: readonly Point[], most = 48): readonly Point[] {

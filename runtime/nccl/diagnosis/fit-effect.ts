@@ -1,6 +1,6 @@
 /** Finds the extents with which the effect of a cause meets measured times best, and says how well it does. */
 import type { Effect } from '../../api/cause.ts';
-import { type Change, type Curve, mean, median, timeWith, transferShares } from './curve.ts';
+import { type Change, type Curve, mean, timeWith, transferShares, upperMedian } from './curve.ts';
 import { latencyTolerance, plateauOf, rateTolerance } from './judge-curve.ts';
 
 export interface Fit {
@@ -40,7 +40,7 @@ export function fitEffect(curve: Curve, { title: _, ...effect }: Effect): Fit {
   for (const { name, extent, isShare } of ranges.length > 1 ? [...ranges, ...ranges] : ranges) {
     const isTooFast = (value: number): boolean => {
       const misses = (isShare ? plateau : smallest).map((i) => missAt(i, { ...change, [name]: value }));
-      return (isShare ? mean(misses) : median(misses)) > 0;
+      return (isShare ? mean(misses) : upperMedian(misses)) > 0;
     };
     change = { ...change, [name]: bisect(extent, (value) => isTooFast(value) === isShare) };
   }
@@ -62,7 +62,7 @@ export function fitEffect(curve: Curve, { title: _, ...effect }: Effect): Fit {
     fits:
       error < MOST_ERROR &&
       isWithin(mean(plateau.map((i) => misses[i])), rateTolerance(curve) ** 0.75) &&
-      (small.length === 0 || isWithin(median(small), latencyTolerance(curve))),
+      (small.length === 0 || isWithin(upperMedian(small), latencyTolerance(curve))),
   };
 }
 

@@ -4,7 +4,7 @@
  * the others.
  */
 import { boundOf } from '../model/bound.ts';
-import { type Change, type Curve, changed, mean, median, timeWith, transferShares } from './curve.ts';
+import { type Change, type Curve, changed, mean, timeWith, transferShares, upperMedian } from './curve.ts';
 
 export interface Judgement {
   /** Which messages are slow; absent if none are. */
@@ -66,8 +66,8 @@ export function judge(curve: Curve, change?: Change): Judgement {
   const far = slowPoints.filter((i) => misses[i] > Math.log(MIDDLE_TOLERANCE));
   const hasMiddle = far.some((i, k) => far[k + LEAST_OF_MIDDLE - 1] === i + LEAST_OF_MIDDLE - 1);
   const isSlow = {
-    large: tellsRate && median(at(plateau, excess)) > 0 && mean(at(plateau, excess)) > 0,
-    small: small.length > 0 && median(at(small, excess)) > 0,
+    large: tellsRate && upperMedian(at(plateau, excess)) > 0 && mean(at(plateau, excess)) > 0,
+    small: small.length > 0 && upperMedian(at(small, excess)) > 0,
     middle: hasMiddle,
   };
   const slow = (['large', 'small', 'middle'] as const).find((part) => isSlow[part]);
@@ -78,7 +78,7 @@ export function judge(curve: Curve, change?: Change): Judgement {
     exceeds: largest.time < 0.97 * bound,
     tellsRate,
     large: Math.exp(mean(at(plateau, misses))),
-    ...(small.length > 0 && { small: Math.exp(median(at(small, misses))) }),
+    ...(small.length > 0 && { small: Math.exp(upperMedian(at(small, misses))) }),
     slowPoints,
     error: Math.max(deviation(misses), deviation(misses.filter((_, i) => points[i].size >= LARGE))),
   };

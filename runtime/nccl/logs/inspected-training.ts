@@ -2,6 +2,7 @@
  * The all-reduces of a training run in a log of NCCL's Inspector: the time for each size, and the sequence in a step.
  */
 
+import { median } from 'simple-statistics';
 import { FileError } from '../../base/files/file-error.ts';
 import { type InspectedCall, readInspectorLog } from './read-inspector-log.ts';
 import { repeatingPart } from './repeating-part.ts';
@@ -56,8 +57,6 @@ function pointsOf(calls: readonly InspectedCall[]): readonly InspectedSize[] {
     .map((group) => ({ size: group[0].size, nRanks: group[0].nRanks, time: median(group.map(({ time }) => time)) }))
     .sort((a, b) => a.nRanks - b.nRanks || a.size - b.size);
 }
-
-const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 
 /** The sequence of one rank, in the group that reduces most. */
 function stepOf(calls: readonly InspectedCall[]): readonly number[] {

@@ -2,11 +2,12 @@
  * Diagnoses the traces of a training: transfers against waiting, the ranks that come last, and each collective against
  * its machine.
  */
+
+import { median } from 'simple-statistics';
 import type { LogFacts } from '../../api/cause.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { codeInMarkdown } from '../../base/text/markdown-text.ts';
 import type { Measured } from '../../collectives/schedule/collectives.ts';
-import { median } from '../../nccl/diagnosis/curve.ts';
 import { diagnoseAmong } from '../../nccl/diagnosis/diagnose-among.ts';
 import type { Diagnosis, Findings } from '../../nccl/diagnosis/diagnosis.ts';
 import { upperFirst } from '../../nccl/diagnosis/words.ts';

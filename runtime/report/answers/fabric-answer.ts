@@ -1,4 +1,5 @@
 /** The sentences of an answer that say what hash collisions and other jobs cost. */
+import { median } from 'simple-statistics';
 import { SLOWDOWN_METRIC } from '../../api/metrics.ts';
 import type { Note } from '../../api/note.ts';
 import type { Answer } from '../../api/report.ts';
@@ -21,7 +22,7 @@ export function withFabric(
   return withSentences(answer, [collisionsIn(results, points), neighborsIn(results, points)]);
 }
 
-const factor = (value: number): string => value.toFixed(value < 1.5 ? 2 : 1);
+const factor = (value: number): string => (value < 1.5 ? value.toFixed(2) : value.toFixed(2).replace(/0$/, ''));
 const costOf = ({ collisions }: SummaryRecord): number => collisions?.cost ?? 0;
 
 /** ` with …` and the label of a point, if there are several. */
@@ -31,20 +32,22 @@ export function withPoint(point: FinishedPoint, results: Results, points: readon
     : '';
 }
 
-/** Of the point where they cost most, in its median run. */
+/** Of the point where they cost most. The shared link is from the middle run, or from the slower of the two middle runs. */
 function collisionsIn(results: Results, points: readonly FinishedPoint[]): Note | undefined {
   const byCost = ({ runs }: FinishedPoint) =>
     runs.toSorted((a, b) => Number(a.metrics.time) - Number(b.metrics.time) || a.repeat - b.repeat);
-  const medianOf = (point: FinishedPoint) => byCost(point)[point.runs.length >> 1];
-  const highest = (runOf: (point: FinishedPoint) => SummaryRecord) =>
-    ranked(points, (one) => (one.runs[0].collisions ? costOf(runOf(one)) : undefined), 'high')[0];
+  const medianOf = ({ runs }: FinishedPoint): number => median(runs.map(costOf));
+  const worstOf = (point: FinishedPoint): number => costOf(byCost(point).at(-1)!);
+  const highest = (costAt: (point: FinishedPoint) => number) =>
+    ranked(points, (one) => (one.runs[0].collisions ? costAt(one) : undefined), 'high')[0];
   const typical = highest(medianOf);
-  const point = typical && typical.value < NOTICEABLE ? highest((one) => byCost(one).at(-1)!) : typical;
+  const point = typical && typical.value < NOTICEABLE ? highest(worstOf) : typical;
   if (!point) return undefined;
-  const { collisions, repeat } = medianOf(point);
+  const { collisions, repeat } = byCost(point)[point.runs.length >> 1];
   if (!collisions) return undefined;
-  const { cost, nFlows, nPerStep, from, to } = collisions;
-  const [at, nSeeds, worst] = [withPoint(point, results, points), point.runs.length, costOf(byCost(point).at(-1)!)];
+  const cost = collisions.cost === undefined ? undefined : medianOf(point);
+  const { nFlows, nPerStep, from, to } = collisions;
+  const [at, nSeeds, worst] = [withPoint(point, results, points), point.runs.length, worstOf(point)];
   if (cost !== undefined && worst < NOTICEABLE) {
     return nSeeds > 1
       ? descriptionNote('fabric/no-collisions', `Hash collisions cost nothing in ${nSeeds} seeds.`, { nSeeds })

@@ -84,7 +84,7 @@ export const definedOf = (args: Readonly<Record<string, PlainValue | undefined>>
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colours begin with the escape character.
 export const plainLog = (text: string): string => text.replace(/\u001b\[[\d;]*m/g, '').replace(/\r\n?/g, '\n');
 
-/** The median of the steps of a log, without the first one, in which kernels are compiled. */
+/** The lower median of the steps of a log, without the first one, in which kernels are compiled. */
 export function typicalOf(times: readonly number[], notes: string[]): number | undefined {
   if (times.length === 1)
     notes.push('The log contains only one step. If it is the first step of the run, it is slower than later steps.');
