@@ -1,6 +1,6 @@
 /** Explains one or two points of an experiment, for the command line and the library. */
 import path from 'node:path';
-import type { ExplainedPoint, ExplainedPoints, ExplanationProgress } from '../runtime/api/explanation.ts';
+import type { ExplainedPoint, ExplainedPoints, Explanation, ExplanationProgress } from '../runtime/api/explanation.ts';
 import { isOperation } from '../runtime/api/operations.ts';
 import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
 import { type ExplanationDetails, linesOfTopologies } from '../runtime/api/point-details.ts';
@@ -37,12 +37,11 @@ export async function explainPoints(
 ): Promise<ExplainedPoints | { readonly problem: string }> {
   const written = chooseCollective(whole.experiments, request);
   const experiment = { ...written, seed: request.seed ?? written.seed };
-  const { name, seed } = experiment;
+  const { name } = experiment;
   const expansion = createExpansion(experiment);
   const plan = { ...whole, experiments: [experiment] };
   const run = { plan, experiment: name, plugins: usesPlugins(plan, catalog) ? plugins.refs : [] };
-  const seedNote = showsSeed(experiment) ? ` This holds for seed ${seed}; other seeds can differ.` : '';
-  const points: ExplainedPoint[] = [];
+  const explanations = new Map<number, Explanation>();
   for (const point of choosePoints(request.points, expansion, name)) {
     const axes = expansion.axesAt(point);
     const answer = await askPointProcess(
@@ -56,9 +55,24 @@ export async function explainPoints(
     );
     if ('problem' in answer) return { problem: `point ${point} of \`${name}\` failed: ${answer.problem}` };
     const { explanation } = JSON.parse(new TextDecoder().decode(answer.bytes)) as ExplanationDetails;
-    const label = [labelOf(expansion, point), showsSeed(experiment) && `seed = ${seed}`].filter(Boolean).join(', ');
-    points.push({ point, axes, label, seed, text: explanationText(explanation) + seedNote, ...explanation });
+    explanations.set(point, explanation);
   }
+  return describePoints(experiment, explanations);
+}
+
+/** Adds labels and sentences to the explanations of one or two points, which are given by their index. */
+export function describePoints(
+  experiment: Experiment,
+  explanations: ReadonlyMap<number, Explanation>,
+): ExplainedPoints {
+  const { name, seed } = experiment;
+  const expansion = createExpansion(experiment);
+  const seedNote = showsSeed(experiment) ? ` This holds for seed ${seed}; other seeds can differ.` : '';
+  const points = [...explanations].map(([point, explanation]): ExplainedPoint => {
+    const axes = expansion.axesAt(point);
+    const label = [labelOf(expansion, point), showsSeed(experiment) && `seed = ${seed}`].filter(Boolean).join(', ');
+    return { point, axes, label, seed, text: explanationText(explanation) + seedNote, ...explanation };
+  });
   if (points.length === 1) return { experiment: name, points };
   const texts = points.map(({ point }) => axisTexts(expansion, point));
   const [first, second] = points.map((one, i) => ({ ...one, name: distinctName(texts[i], texts[1 - i]) }));

@@ -1,6 +1,8 @@
 /** Compares the packet engine with formulas, and with the analytic engine on runs without contention. */
+
 import assert from 'node:assert/strict';
 import type { Network } from '../../../../runtime/api/network.ts';
+import type { Schedule } from '../../../../runtime/api/schedule.ts';
 import { simulateAnalytic } from '../../../../runtime/engines/analytic.ts';
 import { PACKET_DEFAULTS, type PacketOptions } from '../../../../runtime/engines/packet/options.ts';
 import { simulatePacket } from '../../../../runtime/engines/packet/simulate-packet.ts';
@@ -61,6 +63,24 @@ describe('packet engine, closed forms', () => {
     const { time } = run(network, 'ring', 512 * KiB, { ...FREE, headFlits: 1, buffer: 17 * 16, channels: 1 });
     const nPackets = 1024;
     assert(cycles(time) > 2 * nPackets * 300 && cycles(time) < 2 * nPackets * 320, `found ${cycles(time)} cycles`);
+  });
+
+  it('with an interface per link, a message waits only for the earlier messages on its own link', () => {
+    const network = buildTopology('fullyConnected', { nodes: 3, ...link, interfaces: 0 });
+    const chunk = 64 * KiB;
+    for (const source of [0, 1, 2]) {
+      for (const shift of [1, 2]) {
+        // Three chunks go to one neighbor in three messages, and to the other in one.
+        const emit: Schedule['emit'] = (_, out) => {
+          for (const part of [0, 1, 2]) out.copy(part, source, (source + shift) % 3);
+          out.copy(0, source, (source + 3 - shift) % 3, 3);
+        };
+        const schedule = { nRanks: 3, nChunks: 3, nSteps: 1, stepsPerPhase: 1, emit };
+        const options = { ...FREE, scheduling: 'eager' } as const;
+        const { time } = simulatePacket(network, schedule, writeSchedule(network, schedule), 3 * chunk, options);
+        assert.equal(cycles(time), cycles((3 * chunk) / link.bandwidth + link.latency), `${source}, ${shift}`);
+      }
+    }
   });
 
   it('an interface without a queue sends its next message later', () => {
