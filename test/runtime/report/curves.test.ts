@@ -235,8 +235,8 @@ describe('a sentence', () => {
     assert.deepEqual([...seen].sort(), ['after', 'ends', 'within']);
   });
 
-  it('says that the loss of a long run rose, even if no chart shows it', async () => {
-    const answerAfter = async (nSteps: number, lr: number) =>
+  it('says that the loss of a long or a single run rose, even if no chart shows it', async () => {
+    const answerAfter = async (nSteps: number, ...lr: number[]) =>
       (
         await reportOf(
           `train quadratic([1]) with sgd(lr) across workers(500) for ${nSteps} steps`,
@@ -246,7 +246,8 @@ describe('a sentence', () => {
       ).answer?.text;
     // The loss is 1.001 ^ (2 k) / 2.
     assert.match((await answerAfter(1000, 2.001)) ?? '', /^The loss rose from 0.5 at step 0 to 3.69 at step 1,000\./);
-    assert.doesNotMatch((await answerAfter(10, 2.1)) ?? '', /rose/);
+    assert.match((await answerAfter(10, 2.1)) ?? '', /^The loss rose from 0.5 at step 0 to 3.36 /);
+    assert.doesNotMatch((await answerAfter(10, 0.1, 2.1)) ?? '', /rose/);
   });
 
   it('says that the loss of the first seed rose, if the results have no other curve', async () => {
