@@ -23,7 +23,12 @@ export function claimLabel(claim: ClaimResult): ClaimLabel {
   const figure = claim.measured === null ? verdict : `measured ${measuredText(claim)}`;
   const sentences = [exact ? `measured \`${exact}\`` : '', claim.detail].filter((sentence) => sentence !== '');
   const noise = claim.nWithinNoise ? ', within the noise' : '';
-  return { verdict, text: `${MARKS[verdict]} ${figure}${noise}`, hover: `**${verdict}**: ${sentences.join('; ')}` };
+  const luck = claim.oneSeed ? ', one seed' : '';
+  return {
+    verdict,
+    text: `${MARKS[verdict]} ${figure}${noise}${luck}`,
+    hover: `**${verdict}**: ${sentences.join('; ')}`,
+  };
 }
 
 /** The label after a change that the run does not include. Its verdict is only in the hover. */

@@ -22,6 +22,7 @@ export function reportTests(
   const failures = view.report?.failures ?? [];
   const judged = claimsOf(item).map((one) => [one, claims.find(({ text }) => text === one.label)] as const);
   for (const [one, claim] of judged) {
+    one.description = claim?.oneSeed ? 'one random seed' : undefined;
     if (!claim || claim.passed === null) testRun.skipped(one);
     else if (claim.passed) testRun.passed(one, ms);
     else testRun.failed(one, isEditing ? [] : messageOf(one, claim, view), ms);

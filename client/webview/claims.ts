@@ -57,7 +57,10 @@ function verdictOf(claim: ClaimResult, final: boolean): keyof typeof VERDICTS {
 
 function measured(claim: ClaimResult): (Node | string)[] {
   if (claim.measured === null) return [];
-  const title = measuredText({ ...claim, shownAs: undefined }, (value, unit) => exactCell(value, unit) ?? '');
+  const title = measuredText(
+    claim,
+    (value, unit) => exactCell(value, unit === '%' ? unit : (claim.sides ?? claim).unit) ?? '',
+  );
   const figure = element('strong', { class: 'measured', title }, measuredText(claim));
   return ['measured ', figure, claim.detail === '' ? '' : ' · '];
 }

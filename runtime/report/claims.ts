@@ -4,15 +4,16 @@
  */
 
 import type { Expr } from '../api/expr.ts';
-import type { Claim, Column, Place } from '../api/plan.ts';
+import { isOperation, operationOf } from '../api/operations.ts';
+import type { Claim, Column, Experiment, Place } from '../api/plan.ts';
 import type { ClaimResult } from '../api/report.ts';
 import type { AxisValue } from '../api/run.ts';
 import type { Missing, PointScope } from '../base/expr/point-scope.ts';
 import { withTolerance } from '../base/expr/tolerant.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { digitsBeside } from '../base/units/distinct-digits.ts';
-import { commonSystem, DIGITS, formatQuantity } from '../base/units/format.ts';
-import { unitBesideLimit } from '../base/units/measured-text.ts';
+import { DIGITS, formatQuantity } from '../base/units/format.ts';
+import { systemOf, unitBesideLimit } from '../base/units/measured-text.ts';
 import { type Assessment, assess, type Known, worse } from './assess.ts';
 import { freeAxes } from './free-axes.ts';
 import { assessAtEnds, hasRanges } from './plans/ends-of-ranges.ts';
@@ -21,10 +22,13 @@ import { assessAtBisectionBounds, readsBisection } from './statistics/bisection-
 import { valueOrMissing } from './statistics/bounds.ts';
 import { noteOnAveraging, noteOnDirection } from './statistics/claim-notes.ts';
 import { describeOutcomes } from './statistics/outcomes.ts';
+import { dependsOnSeed } from './statistics/randomness.ts';
 import { createDifferences, describeDifference } from './statistics/seed-noise.ts';
+import { describeTuning } from './statistics/tuned-sides.ts';
 
 /** `place` is the position of the claim in the source. */
-export function judge(written: Claim, results: Results, columns: readonly Column[], place?: Place): ClaimResult {
+export function judge(written: Claim, results: Results, experiment: Experiment, place?: Place): ClaimResult {
+  const { columns } = experiment;
   const claim = resolvedClaim(written, results);
   const points: number[] = [];
   const free = freeAxes(claim.condition, results.grid, columns);
@@ -45,15 +49,32 @@ export function judge(written: Claim, results: Results, columns: readonly Column
   const { assessment, point } = worst;
   const of = points.length;
   const failing = fails(worst) && { failing: { nPoints, of, worst: axesAt(point, free, results) } };
+  const luck = !isPending(assessment) &&
+    restsOnOneSeed(written, points, results, experiment) && { oneSeed: true as const };
   if (!assessment.known) {
     const { reason, missing } = assessment;
-    const detail = [results.explain(missing), ...aboutIncomplete(missing, claim, results)].join('; ');
-    return { ...stated, passed: reason === 'pending' ? null : false, measured: null, unit: '', detail, ...failing };
+    const detail = [
+      results.explain(missing),
+      ...aboutIncomplete(missing, claim, results),
+      ...(luck ? [ONE_SEED] : []),
+    ].join('; ');
+    return {
+      ...stated,
+      passed: reason === 'pending' ? null : false,
+      measured: null,
+      unit: '',
+      detail,
+      ...failing,
+      ...luck,
+    };
   }
   const { holds, measured, unit, difference } = assessment;
-  const where = results.describePoint(point, free);
-  const detail = besideMeasured(assessment, where ? `at ${where}` : 'at the only point');
-  const noise = aboutNoise(assessment, nWithinNoise, of);
+  const isTuned = results.chosenAt !== undefined || isOperation('train', experiment.run);
+  const tuning = isTuned && describeTuning(claim.condition, point, results);
+  const where = [results.describePoint(point, free), tuning].filter(Boolean).join(', ');
+  const precision = precisionOf(assessment, experiment);
+  const detail = besideMeasured(assessment, where ? `at ${where}` : 'at the only point', experiment);
+  const noise = aboutNoise({ ...assessment, unit: precision.shownAs ?? unit }, nWithinNoise, of);
   const bound = assessment.bounded && `this is a bound (${results.explain(assessment.bounded)})`;
   const averaging = noteOnAveraging(written.equation ?? written.condition, [point, ...points], results);
   const isUntested = claim.isSignificant && results.nRepeats < 2;
@@ -62,39 +83,61 @@ export function judge(written: Claim, results: Results, columns: readonly Column
     passed: holds,
     measured,
     unit,
-    ...precisionOf(assessment),
+    ...precision,
     detail: [
       detail,
       assessment.isByRounding && 'both sides are equal up to rounding errors',
-      ...aboutRanges(assessment),
+      ...aboutRanges(assessment, experiment),
       ...(isUntested ? ['one seed cannot show significance'] : noise),
       bound,
       averaging,
+      luck && !isUntested && ONE_SEED,
     ]
       .filter(Boolean)
       .join('; '),
     ...failing,
+    ...luck,
     ...(difference && difference.interval > 0 && { difference }),
     ...(nWithinNoise > 0 && { nWithinNoise }),
     ...(measured !== null && sidesOf(claim, results.scopeAt(point))),
   };
 }
 
-/** A value close to its limit gets more digits, and the limit's system of units. */
-function precisionOf({
-  measured,
-  limit,
-  unit,
-}: Pick<Known, 'measured' | 'limit' | 'unit'>): Pick<ClaimResult, 'digits' | 'shownAs'> {
-  const digits = digitsBeside(measured, limit, unit);
-  if (digits === DIGITS) return {};
-  const system = commonSystem([limit], unit);
-  return { digits, ...((system === 'GB' || system === 'GiB/s') && { shownAs: system }) };
+/** Marks the detail of a claim with `oneSeed`. */
+const ONE_SEED = 'one random seed';
+
+/** The same verdict, for outputs that have tried further seeds. */
+export function withoutSeedMark({ oneSeed: _, ...claim }: ClaimResult): ClaimResult {
+  return { ...claim, detail: claim.detail.replace(`; ${ONE_SEED}`, '') };
 }
 
-function sideText(side: number, comparison: Pick<Known, 'measured' | 'limit' | 'unit'>): string {
-  const { digits, shownAs } = precisionOf(comparison);
-  return formatQuantity(side, unitBesideLimit({ unit: comparison.unit, shownAs, digits }), digits);
+function restsOnOneSeed(
+  { condition, where }: Claim,
+  points: readonly number[],
+  results: Results,
+  experiment: Experiment,
+): boolean {
+  if (results.nRepeats > 1) return false;
+  const parts = where ? [condition, where] : [condition];
+  return points.some((point) => parts.some((part) => dependsOnSeed(experiment, results, point, part)));
+}
+
+type Sides = Pick<Known, 'measured' | 'limit' | 'unit'>;
+
+/** Both sides get the same system of units, and more digits if they are close. */
+function precisionOf({ measured, limit, unit }: Sides, { run }: Experiment): Pick<ClaimResult, 'digits' | 'shownAs'> {
+  const digits = digitsBeside(measured, limit, unit);
+  const own = systemOf(measured, unit);
+  const system = (unit === 'B' && operationOf(run).bytesShownAs) || systemOf(limit, unit) || own;
+  if (system !== undefined && system !== 'GiB' && system !== 'GB/s')
+    return { ...(digits > DIGITS && { digits }), shownAs: system };
+  // Stated digits select the usual system.
+  return digits > DIGITS || (own !== undefined && own !== system) ? { digits } : {};
+}
+
+function sideText(side: number, sides: Sides, experiment: Experiment): string {
+  const precision = precisionOf(sides, experiment);
+  return formatQuantity(side, unitBesideLimit({ unit: sides.unit, ...precision }), precision.digits);
 }
 
 function resolvedClaim(claim: Claim, { quantities }: Results): Claim {
@@ -162,12 +205,14 @@ const overRanges = (likely: Known, atEnds: Assessment): Known =>
   atEnds.known && atEnds.holds ? likely : { ...likely, holds: false, atEnds };
 
 /** `undecided: within the uncertainty range it can be 9.1 against 8.2` */
-function aboutRanges({ atEnds }: Known): readonly string[] {
+function aboutRanges({ atEnds }: Known, experiment: Experiment): readonly string[] {
   if (!atEnds) return [];
   if (!atEnds.known || atEnds.measured === null)
     return ['undecided: it does not hold over the whole uncertainty range'];
-  const against = atEnds.against === undefined ? '' : ` against ${sideText(atEnds.against, atEnds)}`;
-  return [`undecided: within the uncertainty range it can be ${sideText(atEnds.measured, atEnds)}${against}`];
+  const against = atEnds.against === undefined ? '' : ` against ${sideText(atEnds.against, atEnds, experiment)}`;
+  return [
+    `undecided: within the uncertainty range it can be ${sideText(atEnds.measured, atEnds, experiment)}${against}`,
+  ];
 }
 
 const fails = ({ assessment }: Verdict): boolean =>
@@ -178,10 +223,12 @@ function axesAt(point: number, free: ReadonlySet<string>, { grid }: Results): Re
 }
 
 /** Continues the text `measured 8.2 ms`: `against 9.1 ms at size = 1 GiB, the other figure 2.034`. */
-function besideMeasured(assessment: Known, where: string): string {
+function besideMeasured(assessment: Known, where: string, experiment: Experiment): string {
   const { against, others = [] } = assessment;
-  const limit = against === undefined ? '' : `against ${sideText(against, assessment)} `;
-  const figures = others.map((other) => sideText(other.value, { ...other, measured: other.value })).join(' and ');
+  const limit = against === undefined ? '' : `against ${sideText(against, assessment, experiment)} `;
+  const figures = others
+    .map((other) => sideText(other.value, { ...other, measured: other.value }, experiment))
+    .join(' and ');
   return `${limit}${where}${figures && `, the other ${others.length > 1 ? 'values' : 'value'} ${figures}`}`;
 }
 

@@ -102,7 +102,10 @@ export function createSearchReport(
   const goals = experiment.search?.goals ?? [];
   const report = plainReport({ ...all.experiment, charts: [], claims: [] }, all.records);
   const atBest = withSearched(resultsOfView(best), experiment, ranked);
-  const atSettled = withSearched(collectResults(settled.experiment, settled.records), experiment, ranked);
+  const atSettled = {
+    ...collectResults(settled.experiment, settled.records),
+    chosenAt: (point: number) => settled.chosen?.[point],
+  };
   const ofAll = collectResults(all.experiment, all.records);
   const charts = experiment.charts.map((chart, place) =>
     showsAllTrials(chart, experiment)
@@ -123,9 +126,7 @@ export function createSearchReport(
     ...report,
     ...(warnings.length > 0 && { warnings }),
     axes: [...experiment.axes.flatMap((group) => group.axes), ...report.axes.slice(axisCount(experiment))],
-    expectations: experiment.claims.map((claim, i) =>
-      judge(claim, atSettled, settled.experiment.columns, claimPlaces[i]),
-    ),
+    expectations: experiment.claims.map((claim, i) => judge(claim, atSettled, settled.experiment, claimPlaces[i])),
     charts: [...charts, ...(goals.length > 1 && named.length > 0 ? [frontChart(goals, named)] : []), ...ownCharts],
     progress: { done, total: hasEnded ? done : Math.max(done, total) },
     searches: searchResults(experiment, ranked, hasEnded || ranked.length <= FEW, header),
