@@ -103,6 +103,9 @@ Reporters:
   tap    Test Anything Protocol 14
   github like spec, with annotations at the failing lines, for GitHub Actions
 Each claim is a test case. Failed points, crashed runs and files with errors also count as failed cases.
+
+\`--reseed N\` repeats random experiments and searches with N further, disjoint sets of seeds. Each claim then says
+"holds in k of N + 1", and fails unless it holds in all. Deterministic experiments run once.
 ${SWEEP}
 
 Exits with 1 if a claim or a point fails, or a file has errors.

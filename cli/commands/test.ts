@@ -1,8 +1,10 @@
 /** `syncline test`: runs all experiments of the files and checks their claims. */
+
 import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
 import { formatIssues } from '../../driver/format-issues.ts';
 import { type LoadedFile, loadFile } from '../../driver/load-file.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
+import { runReseeded } from '../../driver/reseed.ts';
 import { type RunOutcome, runOne } from '../../driver/run-one.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';
 import { withoutUnusableModels } from '../../driver/with-torch.ts';
@@ -27,6 +29,8 @@ export const REPORTERS: Readonly<Record<string, (environment: Environment) => Re
 export interface TestOptions extends SweepOptions {
   /** One of `REPORTERS`. */
   readonly reporter: string;
+  /** The number of further sets of seeds. */
+  readonly reseed?: number;
   /** Values of `--plugin`. */
   readonly plugin?: readonly string[];
 }
@@ -37,7 +41,7 @@ export interface TestOptions extends SweepOptions {
  */
 export async function test(
   files: readonly string[],
-  { reporter: kind, set = [], plugin = [], ...sweep }: TestOptions,
+  { reporter: kind, set = [], plugin = [], reseed, ...sweep }: TestOptions,
   environment: Environment,
 ): Promise<ExitCode> {
   const environments = await loadProjects(environment, plugin, files);
@@ -62,8 +66,13 @@ export async function test(
       environment.stderr.write(formatIssues(file, false));
       if (!file.planned || file.isPartial) sum = { ...sum, broken: sum.broken + 1 };
       for (const prepared of preparedOf(file, own)) {
-        if (sum.interrupted || !file.planned) break;
-        const outcome = await runOne(file.planned, prepared, sweep, runner, own);
+        const { planned } = file;
+        if (sum.interrupted || !planned) break;
+        const { experiment } = prepared;
+        const runWith = (seed: number | undefined) => runOne(planned, prepared, { ...sweep, seed }, runner, own);
+        const outcome = reseed
+          ? await runReseeded(experiment, { seed: sweep.seed ?? experiment.seed, nFurther: reseed, runWith })
+          : await runWith(sweep.seed);
         reporter.experiment(file, outcome);
         sum = counted(sum, outcome);
         const hasFailedClaim = outcome.report.expectations.some(({ passed }) => passed === false);

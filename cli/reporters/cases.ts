@@ -9,7 +9,7 @@ import type { ClaimResult, PointFailure } from '../../runtime/api/report.ts';
 import { printAxisValue } from '../../runtime/base/expr/axis-values.ts';
 import { figureOf } from '../print/format-claims.ts';
 
-export interface TestCase {
+export interface TestCase extends Pick<ClaimResult, 'oneSeed' | 'reseeded'> {
   readonly file: string;
   /** Empty for a case about the file. */
   readonly experiment: string;
@@ -50,9 +50,9 @@ export function casesOfRun({ file }: LoadedFile, { report, skipped, problem }: R
 type CaseOfRun = Omit<TestCase, 'file' | 'experiment'>;
 
 function judged(claim: ClaimResult): CaseOfRun {
-  const { text, line, passed, measured, unit } = claim;
+  const { text, line, passed, measured, unit, oneSeed, reseeded } = claim;
   if (passed === null) return claimCase(text, line, 'skipped', 'the run ended before the claim could be checked');
-  return { ...claimCase(text, line, passed ? 'passed' : 'failed', figureOf(claim)), measured, unit };
+  return { ...claimCase(text, line, passed ? 'passed' : 'failed', figureOf(claim)), measured, unit, oneSeed, reseeded };
 }
 
 function claimCase(name: string, line: number, status: TestCase['status'], detail: string): CaseOfRun {

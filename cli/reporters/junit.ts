@@ -30,12 +30,14 @@ function print(suites: readonly Suite[]): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites ${attributes({ name: 'syncline', ...all })}>\n${body.join('')}</testsuites>\n`;
 }
 
-function printCase({ file, experiment, name, line, status, type, detail }: TestCase): string {
+function printCase({ file, experiment, name, line, status, type, detail, reseeded }: TestCase): string {
   const classname = experiment ? `${file}.${experiment}` : file;
   const head = `    <testcase ${attributes({ name, classname, file, ...(line > 0 && { line }) })}`;
   switch (status) {
     case 'passed':
-      return `${head}/>\n`;
+      return reseeded
+        ? `${head}>\n      <system-out>${escapeXml(detail)}</system-out>\n    </testcase>\n`
+        : `${head}/>\n`;
     case 'skipped':
       return `${head}>\n      <skipped ${attributes({ message: detail })}/>\n    </testcase>\n`;
     case 'failed': {
