@@ -174,6 +174,8 @@ export type FromPanel =
   | { readonly type: 'writeChart'; readonly chart: number; readonly choice: ChartChoice }
   /** Write the best values of the search with this index to the source. */
   | { readonly type: 'writeBest' }
+  /** Write a `repeat` line to the source, and run the experiment again. */
+  | { readonly type: 'writeRepeat' }
   /** The charts as they are on the screen: with chosen axes, zoom, hidden series and the earlier run. */
   | { readonly type: 'charts'; readonly models: readonly ChartModel[] }
   /** A PNG in Base64; `null` if the chart does not exist. */

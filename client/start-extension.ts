@@ -1,7 +1,7 @@
 /** Starts the extension on either platform: language server, commands, runs and views. */
 
 import * as vscode from 'vscode';
-import { foundValuesOf } from '../runtime/api/write-request.ts';
+import { foundValuesOf, OFFERED_REPEAT } from '../runtime/api/write-request.ts';
 import { writtenChoice } from '../runtime/report/default-charts/chart-line.ts';
 import { API_VERSION, type SynclineApi } from './api.ts';
 import { registerCommands } from './commands.ts';
@@ -173,6 +173,10 @@ function onRequest(client: SynclineLanguage, runs: RunController, results: Resul
     const { report } = view();
     const found = report && foundValuesOf(report);
     if (found) void writeChoice(client, source ?? uri, experiment, { found });
+  } else if (request.type === 'writeRepeat') {
+    void writeChoice(client, source ?? uri, experiment, { repeat: OFFERED_REPEAT }).then(
+      (isWritten) => isWritten && onRequest(client, runs, results, { type: 'run' }),
+    );
   } else void revealLine(source ?? uri, request.line);
 }
 

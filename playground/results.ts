@@ -20,6 +20,7 @@ import {
 import type { ClaimResult } from '../runtime/api/report.ts';
 import {
   foundValuesOf,
+  OFFERED_REPEAT,
   type OffsetEdit,
   WRITE_REQUEST,
   type WriteQuestion,
@@ -142,6 +143,8 @@ export function createResults({
       const { report } = session.view();
       const found = report && foundValuesOf(report);
       if (found) void write(name, { found });
+    } else if (message.type === 'writeRepeat' && editor.file() === file) {
+      void write(name, { repeat: OFFERED_REPEAT }).then(() => onRunAgain(name));
     } else if (message.type === 'saveData' || message.type === 'saveChart') {
       const chart = message.type === 'saveChart' ? message.chart : undefined;
       void save(chart);

@@ -1,5 +1,5 @@
 /**
- * Writes chart options or the best values of a search to the source, as an edit that can be undone. The language server
+ * Writes chart options, a number of seeds or the best values of a search to the source, as an edit that can be undone. The language server
  * makes the edit.
  */
 import * as vscode from 'vscode';
@@ -31,23 +31,29 @@ export function workspaceEdit(uri: vscode.Uri, edits: readonly vscode.TextEdit[]
   return edit;
 }
 
+/** Returns whether the text was changed. */
 export async function writeChoice(
   language: Language,
   uri: vscode.Uri,
   experiment: string,
   written: Written,
-): Promise<void> {
+): Promise<boolean> {
   const document = await vscode.workspace.openTextDocument(uri);
   const edits = await editsFor(language, document, experiment, written);
   if (edits.length === 0) {
     const missing = 'found' in written ? 'no `search` lines' : 'no such chart';
-    void vscode.window.showWarningMessage(`${experiment} has ${missing} any more, or it has a syntax error.`);
-    return;
+    const problem = 'repeat' in written ? 'is not in the file' : `has ${missing}`;
+    void vscode.window.showWarningMessage(`${experiment} ${problem} any more, or it has a syntax error.`);
+    return false;
   }
-  if (!(await vscode.workspace.applyEdit(workspaceEdit(uri, edits)))) return;
+  if (!(await vscode.workspace.applyEdit(workspaceEdit(uri, edits)))) return false;
   const [{ range }] = edits;
-  if ('found' in written) return revealLine(uri, range.start.line + 1);
-  // The focus stays in the options of the chart.
+  if ('found' in written) {
+    await revealLine(uri, range.start.line + 1);
+    return true;
+  }
+  // The focus stays in the panel.
   const shown = vscode.window.visibleTextEditors.find((editor) => editor.document === document);
   shown?.revealRange(range, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+  return true;
 }

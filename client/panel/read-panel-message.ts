@@ -55,6 +55,7 @@ const schema = v.variant('type', [
   v.strictObject({ type: v.literal('openPlugin'), path: v.string(), line: v.pipe(count, v.minValue(1)) }),
   v.strictObject({ type: v.literal('saveChart'), chart: count }),
   v.strictObject({ type: v.literal('writeBest') }),
+  v.strictObject({ type: v.literal('writeRepeat') }),
   v.strictObject({ type: v.literal('saveData') }),
   v.strictObject({ type: v.literal('savePoint'), axes, format: v.exactOptional(v.literal('trace')) }),
   v.strictObject({

@@ -1,10 +1,12 @@
 /** The header of the panel: title, answer, status, warnings, and buttons to run, cancel and save. */
 
 import type { ExperimentReport } from '../../runtime/api/report.ts';
+import { OFFERED_REPEAT } from '../../runtime/api/write-request.ts';
 import type { Headline } from '../../runtime/report/headline.ts';
 import { percentDone } from '../../runtime/report/unfinished/percent-done.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
 import { element, withBoldNames } from './element.ts';
+import { offersRepeat } from './offers-repeat.ts';
 import { createSentenceList } from './sentence-list.ts';
 import { statusSentence } from './status-sentence.ts';
 
@@ -31,6 +33,7 @@ export function createHeader(
   const earlier = element('span', { class: 'tag' }, 'from an earlier session');
   const changed = element('button', { type: 'button', class: 'tag old' });
   const failed = element('button', { type: 'button', class: 'tag failed' });
+  const repeat = element('button', { type: 'button', class: 'tag repeat' }, `run ${OFFERED_REPEAT} seeds`);
   const sentence = element('span', { class: 'sentence' });
   const answer = element('p', { class: 'lead' });
   const warnings = createSentenceList('warnings');
@@ -45,6 +48,12 @@ export function createHeader(
   changed.addEventListener('click', () => post({ type: 'compareFile' }));
   failed.title = 'Show the measured value and where it was measured';
   failed.addEventListener('click', showFailedClaim);
+  repeat.title = `These results rest on one random seed. Write "repeat ${OFFERED_REPEAT}" into the file, and run it`;
+  repeat.addEventListener('click', () => {
+    // This button disappears during the run.
+    button.focus();
+    post({ type: 'writeRepeat' });
+  });
   button.addEventListener('click', () => post({ type: state === 'running' ? 'cancel' : 'run' }));
 
   return {
@@ -54,7 +63,7 @@ export function createHeader(
       element('div', { class: 'titles' }, title, element('p', { class: 'subtitle' }, experiment, ' in ', file)),
       element('div', { class: 'actions' }, live, save, button),
       answer,
-      element('div', { class: 'status' }, badge, earlier, changed, failed, sentence),
+      element('div', { class: 'status' }, badge, earlier, changed, failed, repeat, sentence),
       warnings.element,
       progress,
       announcement,
@@ -81,6 +90,7 @@ export function createHeader(
       const nFailed = view.report?.expectations.filter(({ passed }) => passed === false).length ?? 0;
       failed.hidden = nFailed === 0;
       failed.textContent = nFailed === 1 ? 'why did the claim fail?' : `why did ${nFailed} claims fail?`;
+      repeat.hidden = !offersRepeat(view);
       save.hidden = !view.report || (view.report.rows.length === 0 && !view.report.unfinished);
       live.hidden = view.from !== undefined;
       sentence.textContent = statusSentence(view);

@@ -32,7 +32,10 @@ export interface WrittenChoice {
   readonly traceEvery?: number;
 }
 
-export type Written = WrittenChoice | { readonly found: FoundValues };
+export type Written = WrittenChoice | { readonly found: FoundValues } | { readonly repeat: number };
+
+/** The number of seeds that the panel offers for results of one random seed. */
+export const OFFERED_REPEAT = 5;
 
 /** It includes the text, so that the offsets of the answer do not depend on which changes the server has received. */
 export interface WriteQuestion {

@@ -15,6 +15,12 @@ const MANY_WARNINGS = `experiment warned {
   maximize testAccuracy
 }`;
 
+const ONE_SEED = `experiment lucky {
+  train quadratic([1, 4], noise: 1) with sgd(lr) for 100 steps
+  vary lr = [0.05, 0.3]
+  expect loss[lr: 0.05] < loss[lr: 0.3]
+}`;
+
 describe('the results in a window of 1100 x 720', () => {
   let scenario: Scenario;
   let panel: FrameLocator;
@@ -28,7 +34,25 @@ describe('the results in a window of 1100 x 720', () => {
     for (const file of templates.flatMap(({ files }) => files))
       cpSync(`templates/${file}`, path.join(scenario.workspace.folder, file));
     writeFileSync(path.join(scenario.workspace.folder, 'warned.syncline'), MANY_WARNINGS);
+    writeFileSync(path.join(scenario.workspace.folder, 'lucky.syncline'), ONE_SEED);
     panel = scenario.page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
+  });
+
+  it('offer to write `repeat 5` and run it, if they rest on one random seed', async () => {
+    const { page, workbench } = scenario;
+    await workbench.openFile('lucky.syncline');
+    await page.locator('.codelens-decoration a', { hasText: /Run/ }).first().click();
+    const offer = panel.getByRole('button', { name: 'run 5 seeds' });
+    await offer.waitFor();
+    assert.match(await panel.locator('.claim .detail').innerText(), /one random seed/);
+    await workbench.shoot('one-seed');
+    await offer.click();
+    await panel.locator('.claim .detail', { hasText: 'over 5 seeds' }).waitFor();
+    await reaches('done');
+    assert.equal(await offer.count(), 0);
+    await page.locator('.view-line', { hasText: /repeat\s5/ }).click();
+    await workbench.shoot('five-seeds');
+    await workbench.command('File: Revert File');
   });
 
   for (const file of [...templates.map(({ files }) => files[0]), COMPARISON]) {

@@ -9,6 +9,7 @@ import type { OffsetEdit } from '../../../runtime/api/write-request.ts';
 import { DESCRIBING } from '../../../runtime/report/chosen-chart.ts';
 import * as ast from '../../generated/ast.ts';
 import { paramAt } from '../../semantics/expectation.ts';
+import { appendLines } from './append-lines.ts';
 
 interface WrittenArgument {
   /** Blanks and comments before it, without the comma. */
@@ -57,27 +58,18 @@ export function chartEdit(
 /** Adds a line at the end of the experiment, after a `measure trace` line if it needs one. */
 export function newChartEdit(
   text: string,
-  { $cstNode, statements }: ast.Experiment,
+  experiment: ast.Experiment,
   { kind, args }: ChartLine,
   traceEvery: number | undefined,
   catalog: Catalog,
 ): OffsetEdit {
   const given = Object.entries(args).filter(([name, value]) => value !== '' && hasParam(kind, name, catalog));
-  const hasTrace = statements.some((line) => ast.isMeasure(line) && line.kind === 'trace');
+  const hasTrace = experiment.statements.some((line) => ast.isMeasure(line) && line.kind === 'trace');
   const lines = [
     ...(traceEvery === undefined || hasTrace ? [] : [`measure trace(every: ${traceEvery})`]),
     `chart ${kind}(${given.map(([name, value]) => `${name}: ${value}`).join(', ')})`,
   ];
-  const end = $cstNode!.end - 1;
-  const start = text.slice(0, end).trimEnd().length;
-  const newLine = text.includes('\r\n') ? '\r\n' : '\n';
-  const indent = /\n([ \t]+)\S/.exec($cstNode!.text)?.[1] ?? '  ';
-  const gap = text.slice(start, end);
-  return {
-    start,
-    end,
-    text: lines.map((line) => newLine + indent + line).join('') + (gap.includes('\n') ? gap : newLine),
-  };
+  return appendLines(text, experiment, lines);
 }
 
 /** A kind that is not known, such as one of a plugin that is not loaded, keeps all arguments. */
