@@ -7,7 +7,7 @@ import type { Schedule, TransferSink, Transfers } from '../../api/schedule.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { createRouter } from '../../networks/routing/routing.ts';
 import { dependencies } from './dependencies.ts';
-import { spreadOverPlanes } from './spread-over-planes.ts';
+import { type ScheduleTrial, spreadOverPlanes } from './spread-over-planes.ts';
 import { countTransfers, writeOut } from './write-out.ts';
 
 /** Larger schedules only run on fast paths, which assume the routes of the network. */
@@ -24,9 +24,9 @@ export const isOnOneLane = (schedule: Schedule): boolean => singles.has(schedule
 
 export const isOnPlanes = (schedule: Schedule): boolean => withPlanes.has(schedule);
 
-/** The channels on the planes of the network in turn; `undefined` if it has no planes, or the schedule no channels. */
-export function onPlanes(schedule: Schedule, network: Network): Schedule | undefined {
-  const spread = spreadOverPlanes(schedule, network);
+/** The schedule on the planes of the network in turn; `undefined` if it keeps the routes of the network. */
+export function onPlanes(schedule: Schedule, network: Network, winsTrial: ScheduleTrial): Schedule | undefined {
+  const spread = spreadOverPlanes(schedule, network, winsTrial);
   if (spread === schedule) return undefined;
   originals.set(spread, schedule);
   withPlanes.add(spread);

@@ -1,33 +1,66 @@
-/** Gives the channels of a schedule the planes of its network in turn. The route of a network depends only on the two ranks. */
+/** Gives the channels or messages of a schedule the planes of its network in turn. The route of a network depends only on the two ranks. */
 import type { Network } from '../../api/network.ts';
 import type { Schedule, TransferSink } from '../../api/schedule.ts';
-import { type ChannelPath, countPlanes, pathsOnPlanes } from '../../networks/routing/planes.ts';
+import { addStep, balancedPaths, hasUnequalPlanes } from '../../networks/routing/balance-planes.ts';
+import { countPlanes, pathsOnPlanes } from '../../networks/routing/planes.ts';
 import { createRouter } from '../../networks/routing/routing.ts';
 
+/** Whether a simulation on `network` is faster with `moved` than with the given schedule. */
+export type ScheduleTrial = (moved: Schedule, network: Network) => boolean;
+
+interface Connection {
+  readonly src: number;
+  readonly dst: number;
+  readonly channel: number;
+  /** See `SteppedPath`. */
+  chunks: number;
+  readonly steps: number[];
+}
+
 /**
- * Returns `schedule` itself without planes or channels, and on a network whose messages all take the first shortest
- * path. Paths that the algorithm names are kept.
+ * Returns `schedule` itself without planes, on equal planes without channels, and on a network whose messages all take the
+ * first shortest path. Paths that the algorithm names are kept.
  */
-export function spreadOverPlanes(schedule: Schedule, network: Network): Schedule {
-  const { symmetry, ...rest } = schedule;
-  if (!network.shape.spread || (symmetry && !schedule.channelOf) || countPlanes(network) === 1) return schedule;
-  if (!hasChannels(schedule)) return schedule;
+export function spreadOverPlanes(schedule: Schedule, network: Network, winsTrial: ScheduleTrial): Schedule {
+  const { spread, asWritten, uneven } = network.shape;
+  const mayHaveChannels = !schedule.symmetry || schedule.channelOf !== undefined;
+  const mayBeUnequal = !schedule.paths && (asWritten || uneven || network.rated !== undefined);
+  if (!spread || !(mayHaveChannels || mayBeUnequal) || countPlanes(network) === 1) return schedule;
+  const isByChannels = mayHaveChannels && hasChannels(schedule);
+  if (!isByChannels && !(mayBeUnequal && hasUnequalPlanes(network))) return schedule;
   const nVertices = network.outStart.length - 1;
   const channelOf = (chunk: number): number => schedule.channelOf?.(chunk) ?? 0;
   const indices = new Map<number, number>();
-  const connections: { readonly src: number; readonly dst: number; readonly channel: number }[] = [];
+  const connections: Connection[] = [];
   const connectionOf = (chunk: number, src: number, dst: number, channel = channelOf(chunk)): number => {
     const key = (channel * nVertices + src) * nVertices + dst;
-    if (!indices.has(key)) indices.set(key, connections.push({ src, dst, channel }) - 1);
+    if (!indices.has(key)) indices.set(key, connections.push({ src, dst, channel, chunks: 0, steps: [] }) - 1);
     return indices.get(key)!;
   };
-  visitRouted(schedule, connectionOf);
+  visitRouted(schedule, (chunk, src, dst, channel, count, step) => {
+    const connection = connections[connectionOf(chunk, src, dst, channel)];
+    connection.chunks += count;
+    addStep(connection.steps, step);
+  });
 
   const route = createRouter(network);
-  const routed = connections.map(({ src, dst, channel }): ChannelPath => ({ channel, links: route(src, dst) }));
+  const routed = connections.map((one) => ({ ...one, links: route(one.src, one.dst) }));
+  const moved = isByChannels
+    ? pathsOnPlanes(network, routed)
+    : balancedPaths(network, routed, (paths, on) => winsTrial(withMoved(schedule, paths, connectionOf), on));
+  return moved ? withMoved(schedule, moved, connectionOf) : schedule;
+}
+
+/** `moved`: by connection, its new path. */
+function withMoved(
+  schedule: Schedule,
+  moved: readonly (Int32Array | undefined)[],
+  connectionOf: (chunk: number, src: number, dst: number, channel?: number) => number,
+): Schedule {
+  const { symmetry: _, ...rest } = schedule;
   const start = Array.from(schedule.paths?.start ?? [0]);
   const links = Array.from(schedule.paths?.links ?? []);
-  const pathOf = pathsOnPlanes(network, routed).map((path) => (path ? start.push(links.push(...path)) - 2 : -1));
+  const pathOf = moved.map((path) => (path ? start.push(links.push(...path)) - 2 : -1));
   if (pathOf.every((path) => path < 0)) return schedule;
   return {
     ...rest,
@@ -53,10 +86,11 @@ function hasChannels(schedule: Schedule): boolean {
 /** Visits the transfers that have no path. */
 function visitRouted(
   schedule: Schedule,
-  visit: (chunk: number, src: number, dst: number, channel?: number) => void,
+  visit: (chunk: number, src: number, dst: number, channel: number | undefined, count: number, step: number) => void,
 ): void {
-  const send: TransferSink['copy'] = (chunk, src, dst, _count, path = -1, _after, channel) => {
-    if (path < 0) visit(chunk, src, dst, channel);
+  let step = 0;
+  const send: TransferSink['copy'] = (chunk, src, dst, count = 1, path = -1, _after, channel) => {
+    if (path < 0) visit(chunk, src, dst, channel, count, step);
   };
-  for (let step = 0; step < schedule.nSteps; step++) schedule.emit(step, { reduce: send, copy: send });
+  for (; step < schedule.nSteps; step++) schedule.emit(step, { reduce: send, copy: send });
 }

@@ -1,9 +1,11 @@
 /** A schedule as one of the jobs on a fabric: its transfers, grouped into connections that each keep their route. */
 import type { RunnableSchedule } from '../../api/engine.ts';
 import type { Network } from '../../api/network.ts';
-import type { Dependencies, TransferSink, Transfers } from '../../api/schedule.ts';
+import type { Dependencies, TransferSink, Transfers, WrittenSchedule } from '../../api/schedule.ts';
 import { lockstepWaits } from '../../collectives/schedule/lockstep-waits.ts';
 import { inverse } from '../../networks/arrange/arrange.ts';
+import { addStep } from '../../networks/routing/balance-planes.ts';
+import { MAX_TRIAL_TRANSFERS } from '../flow/path-trial.ts';
 
 /** The network of a schedule, and the numbers that its vertices and links have in the fabric, if these differ. */
 export interface Placement {
@@ -45,6 +47,8 @@ export interface Job {
   /** The index of the connection of a transfer of the schedule. */
   connectionAt(chunk: number, src: number, dst: number, path: number, channel?: number): number;
   messages(): Messages;
+  /** Its schedule with a path for each connection; `undefined` if it is too large for a trial, or has partial chunks. */
+  forTrial(paths: readonly Int32Array[]): WrittenSchedule | undefined;
 }
 
 export interface JobSchedule extends RunnableSchedule {
@@ -87,9 +91,7 @@ export function jobOf(runnable: JobSchedule, placement: Placement, isRouted: boo
   const add: TransferSink['copy'] = (chunk, src, dst, count = 1, path = -1, _after, channel) => {
     connectionOf[t] = connectionAt(chunk, src, dst, path, channel);
     connections[connectionOf[t]].chunks += exactChunks?.[t] ?? count;
-    const { steps } = connections[connectionOf[t]];
-    if (steps.length > 0 && steps[steps.length - 1] >= step) steps[steps.length - 1] = step + 1;
-    else steps.push(step, step + 1);
+    addStep(connections[connectionOf[t]].steps, step);
     t++;
   };
   for (; step < nSteps; step++) schedule.emit(step, { reduce: add, copy: add });
@@ -101,7 +103,11 @@ export function jobOf(runnable: JobSchedule, placement: Placement, isRouted: boo
     kept = { transfers, waits, connectionOf, chunks: exactChunks ?? transfers.count };
     return kept;
   };
-  return { placement, nChunks, nSteps, connections, connectionAt, messages };
+  const forTrial: Job['forTrial'] = (chosen) =>
+    nTransfers > MAX_TRIAL_TRANSFERS || exactChunks
+      ? undefined
+      : { ...runnable.written(), pathOf: (transfer) => chosen[connectionOf[transfer]] };
+  return { placement, nChunks, nSteps, connections, connectionAt, messages, forTrial };
 }
 
 /** A fault or a neighbor then acts on a connection to within 3 % of the run. */

@@ -5,9 +5,11 @@ import type { Schedule, TransferSink } from '../../api/schedule.ts';
 import { checkFlowCount } from '../../collectives/schedule/fabric-limits.ts';
 import { TooLargeError } from '../../collectives/schedule/size-limit.ts';
 import { inverse } from '../../networks/arrange/arrange.ts';
+import { balancedPaths, hasUnequalPlanes, type PlaneTrial } from '../../networks/routing/balance-planes.ts';
 import { degradedRouter, fabricRouter, type Routing, speedsUnder } from '../../networks/routing/fabric-router.ts';
 import { countPlanes, pathsOnPlanes } from '../../networks/routing/planes.ts';
 import { createRouter } from '../../networks/routing/routing.ts';
+import { isClearlyShorter, trialTime } from '../flow/path-trial.ts';
 import type { Job, Placement } from './job.ts';
 
 /** A flow in the arrays that the simulation reads. */
@@ -55,7 +57,10 @@ export function routeJob(job: Job, nth: number, network: Network, routing: Routi
     return found.map(packed);
   });
   const alternatesPlanes = routing ? routing.alternatesPlanes : !job.placement.keepsPaths && network.shape.spread;
-  const flows = alternatesPlanes ? onPlanes(job, network, routed) : routed;
+  const isByChannels = job.connections.some(({ channel }) => channel !== 0);
+  const takesTurns = isByChannels || routing !== undefined || network.shape.spread === 'inTurn';
+  const spread = isByChannels ? onPlanes : onBalancedPlanes;
+  const flows = alternatesPlanes && takesTurns && countPlanes(network) > 1 ? spread(job, network, routed) : routed;
   const flowsAt: RoutedJob['flowsAt'] = (speeds) => {
     const around = routerAt(speeds);
     return job.connections.map(({ src, dst, channel, path }, c) => {
@@ -80,12 +85,29 @@ function plannedRouter({ network, vertices, links }: Placement): FlowsOf {
 
 /** Moves the connections that the routing has given one path to the planes of their channels. */
 function onPlanes({ connections }: Job, network: Network, flows: RoutedJob['flows']): RoutedJob['flows'] {
-  if (connections.every(({ channel }) => channel === 0) || countPlanes(network) === 1) return flows;
   const paths = connections.map(({ channel, path }, c) => {
     const [{ links, shares }, ...others] = flows[c];
     return { channel, links: path || shares || others.length > 0 ? [] : links };
   });
   return pathsOnPlanes(network, paths).map((links, c) => (links ? [packed({ links })] : flows[c]));
+}
+
+/** The same for a job without channels, if it has only some ranks or the planes differ. */
+function onBalancedPlanes(
+  { connections, placement, forTrial }: Job,
+  network: Network,
+  flows: RoutedJob['flows'],
+): RoutedJob['flows'] {
+  const isWhole = placement.network.shape.nRanks === network.shape.nRanks;
+  const isMovable = connections.every(({ path }) => !path) && hasOnePathEach({ flows });
+  if (!isMovable || (isWhole && !hasUnequalPlanes(network))) return flows;
+  const paths = connections.map(({ chunks, steps }, c) => ({ chunks, steps, links: flows[c][0].links }));
+  const winsTrial: PlaneTrial = (moved, on) => {
+    const after = forTrial(moved);
+    const before = forTrial(paths.map(({ links }) => links));
+    return after !== undefined && before !== undefined && isClearlyShorter(trialTime(on, after), trialTime(on, before));
+  };
+  return balancedPaths(network, paths, winsTrial)?.map((links) => [packed({ links })]) ?? flows;
 }
 
 const packed = ({ links, shares }: Flow): PackedFlow => ({
@@ -105,7 +127,7 @@ export function linkShares({ connections, flows, nChunks, placement }: RoutedJob
   return loads;
 }
 
-export const hasOnePathEach = ({ flows }: RoutedJob): boolean =>
+export const hasOnePathEach = ({ flows }: Pick<RoutedJob, 'flows'>): boolean =>
   flows.every((ofConnection) => ofConnection.length === 1 && !ofConnection[0].shares);
 
 /**

@@ -5,26 +5,26 @@
 import type { Network } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { onOneLane, onPlanes, spreadOverLanes } from '../../collectives/schedule/spread-over-lanes.ts';
-import { simulateFlow } from '../../engines/flow/simulate-flow.ts';
+import { countTransfers } from '../../collectives/schedule/write-out.ts';
+import { isClearlyShorter, MAX_TRIAL_TRANSFERS, trialTime } from '../../engines/flow/path-trial.ts';
 import { writeSchedule } from '../../engines/written-schedule.ts';
 
 /** Each trial of this size takes about 0.1 s. Larger schedules are spread without a trial. */
 const MAX_TRANSFERS = 10_000;
-/** B per chunk, so that latencies do not matter. */
-const TRIAL_CHUNK = 1e12;
 
 /** Channels take the planes in turn. Otherwise, the fastest for large messages in `flow`: spread over the lanes, on the routes of the network, or on one lane. */
 export function chooseLanes(schedule: Schedule, network: Network): Schedule {
-  const inTurn = onPlanes(schedule, network);
+  const timeOf = (candidate: Schedule, on: Network): number => trialTime(on, writeSchedule(network, candidate));
+  const winsTrial = (moved: Schedule, on: Network): boolean =>
+    countTransfers(schedule) <= MAX_TRIAL_TRANSFERS && isClearlyShorter(timeOf(moved, on), timeOf(schedule, on));
+  const inTurn = onPlanes(schedule, network, winsTrial);
   if (inTurn) return spreadOverLanes(inTurn, network);
   const spread = spreadOverLanes(schedule, network);
   const single = onOneLane(schedule, network, MAX_TRANSFERS);
   if (!single) return spread;
   const asRated = { ...network, bandwidth: network.rated ?? network.bandwidth };
   const candidates = [...new Set([spread, schedule, single])];
-  const times = candidates.map(
-    (candidate) => simulateFlow(asRated, writeSchedule(network, candidate), TRIAL_CHUNK * schedule.nChunks).time,
-  );
+  const times = candidates.map((candidate) => timeOf(candidate, asRated));
   const shortest = Math.min(...times);
-  return candidates.find((_, k) => times[k] <= shortest * (1 + 1e-6)) ?? spread;
+  return candidates.find((_, k) => !isClearlyShorter(shortest, times[k])) ?? spread;
 }

@@ -163,6 +163,25 @@ describe('channels on planes', () => {
     assertClose(await timeOf('net', 'direct', switchesAt(1, 0.1)), ringTime(8));
   });
 
+  it('leave a slower plane idle if each rank sends one message at a time', async () => {
+    for (const speed of [0.95, 0.8, 0.5]) {
+      assertClose(await timeOf('net', 'halvingDoubling', switchesAt(1, speed)), ringTime(8));
+      assertClose(await timeOf('net', 'halvingDoubling\nroutes inTurn', switchesAt(speed, 1)), ringTime(8));
+    }
+  });
+
+  it('keep a slower plane for a schedule whose steps overlap', async () => {
+    const even = await timeOf('net', 'doubleBinaryTree', switchesAt(1, 1));
+    for (const algorithm of ['doubleBinaryTree', 'doubleBinaryTree\nroutes inTurn'])
+      assert((await timeOf('net', algorithm, switchesAt(1, 0.9))) < (1.001 * even) / 0.9, algorithm);
+  });
+
+  it('are balanced among the ranks of a placed job', async () => {
+    const job = `placed(leafSpine(4, 4, 4, ${LINKS}, planes: 2), [0, 2, 4, 6, 8, 10, 12, 14])`;
+    // The busier port of a rank carries four of its seven messages.
+    assertClose(await timeOf(job, 'direct'), (ringTime(8) * 4) / 7);
+  });
+
   itLong('multiply the bandwidth of `nccl`, also on rails', async () => {
     const rails = `topology rails(planes: count) {
       node gpu[4, 4]
