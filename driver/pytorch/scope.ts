@@ -48,7 +48,7 @@ export interface Unit {
   readsLocalSamples?: boolean;
   /** Whether the result of a call is the same on all workers of a method. */
   isReplicated(call: Expr): boolean;
-  /** Whether only some workers may have compressed a vector. */
+  /** Whether only some workers may have compressed a vector, or with different compressors. */
   readonly compressesUnevenly: boolean;
   /** Whether a statement has changed `x` so far. */
   hasMoved?: boolean;

@@ -145,12 +145,13 @@ function unitOf(body: Body, name: string, module: Module): Unit {
   const { program, own } = checkedBody(body);
   const calls = callsIn(program.instructions);
   const branchesApart = [...(own ?? [])].some((one) => one.do === 'if' || one.do === 'for');
+  const hasOwnCompressors = calls.some(({ word, args }) => word.calls === 'compressor' && args[0].isOwn);
   return {
     module,
     name,
     words: new Set(),
     isReplicated: (call) => own !== undefined && !calls.some(({ source, target }) => source === call && target.isOwn),
-    compressesUnevenly: branchesApart && compresses(body.statements),
+    compressesUnevenly: hasOwnCompressors || (branchesApart && compresses(body.statements)),
   };
 }
 

@@ -68,6 +68,7 @@ def agreed(worker: Worker, v: Tensor) -> Tensor:
     """For a vector that only some ranks may have compressed: it is sent encoded only if all have, and alike."""
     parts = v.parts if isinstance(v, Compressed) else []
     form = [(one.offset, type(one.compressor).__name__, len(one.payload[0]), one.factor is None) for one in parts]
-    code = 1 + int(hashlib.sha256(repr(form).encode()).hexdigest()[:8], 16) if isinstance(v, Compressed) else 0
+    settings = [arg for one in parts for arg in vars(one.compressor).values() if isinstance(arg, (int, float, str))]
+    code = 1 + int(hashlib.sha256(repr((form, settings)).encode()).hexdigest()[:8], 16) if isinstance(v, Compressed) else 0
     codes = set(gatherNumbers(worker.ranks, code))
     return v.as_subclass(Tensor) if 0 in codes else v if len(codes) == 1 else Compressed.of(v, [])

@@ -68,6 +68,14 @@ describe('the editor in a method', () => {
       ],
     ));
 
+  it('states no size for a message whose compression depends on the worker', async () => {
+    for (const sent of ['2 * topK(count: 1 + worker)(x)', 'if worker == 0 then signs(x) else x']) {
+      const hints = await hinted(`optimizer mine {\nx = mix(${sent})\n}
+        experiment e { train quadratic(dimension: 20) with mine on ring(4, bandwidth: 1 GB/s) for 1 steps }`);
+      assert.match(hints.join(), /message of a vector to each/);
+    }
+  });
+
   it('uses the defaults without an experiment', async () =>
     assert.equal((await hinted(LOCAL))[3], 'x = average(x) «▸ all-reduce of a vector every 3rd step» «▸ replicated»'));
 

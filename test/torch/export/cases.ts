@@ -58,6 +58,7 @@ export const EXAMPLES: readonly Case[] = [
 export const OTHER_BODIES: readonly Case[] = [
   ...of(
     'functions(lr: 0.02)',
+    'ownSizes(lr: 0.02)',
     'inGroups(lr: 0.05)',
     'sampled(lr: 0.05)',
     'late(lr: 0.05)',

@@ -125,6 +125,7 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
       rows,
       columns,
       sentAs: operands[0].sentAs && isMultiple(value, hasVector) ? operands[0].sentAs : undefined,
+      hasUnknownSize: operands[0].hasUnknownSize && isMultiple(value, hasVector),
     };
   }
 
@@ -293,7 +294,9 @@ function isSameValue(a: unknown, b: unknown): boolean {
 function agreed(a: unknown, b: unknown): unknown {
   if (a === b) return a;
   const [left, right] = [a, b] as (Outline & Partial<BoundKind>)[];
-  return left?.rows !== undefined && right && haveSameShape(left, right) ? { ...left, sentAs: undefined } : undefined;
+  if (left?.rows === undefined || !right || !haveSameShape(left, right)) return undefined;
+  const hasUnknownSize = [left, right].some((one) => one.sentAs || one.hasUnknownSize);
+  return { ...left, sentAs: undefined, hasUnknownSize };
 }
 
 export function succeeds(run: () => void): boolean {

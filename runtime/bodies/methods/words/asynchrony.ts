@@ -83,7 +83,7 @@ function meetingOf(host: Host): Meeting {
 
 interface PairRoute extends Pick<Route, 'channel'> {
   /** Replaces the value of a worker by what arrives, and sets the size of its message. */
-  send(worker: number, value: Tensor): void;
+  send(worker: number, value: Tensor, areBothCompressed: boolean): void;
 }
 
 const PARTNER: Word = {
@@ -112,10 +112,11 @@ const PARTNER: Word = {
       const attacked = singleMessages({ ...messages, send: undefined }, host.nWorkers, message.count);
       const route: PairRoute = {
         channel,
-        send(worker, { data, sentAs }) {
-          setEncoding(worker, sentAs);
-          // What the body has compressed is not compressed again.
-          if (!sentAs) messages?.send?.(worker, data);
+        send(worker, { data, sentAs }, areBothCompressed) {
+          // What the body has compressed on both sides is not compressed again.
+          const compress = areBothCompressed ? undefined : messages?.send;
+          setEncoding(worker, compress ? undefined : sentAs);
+          compress?.(worker, data);
           attacked.send(worker, data);
         },
       };
@@ -133,8 +134,9 @@ const PARTNER: Word = {
       [results[partner], results[sender]] = sent;
       if (sender === partner) return results;
       const { send, channel } = routeOf(first, typeof argsOf[sender][0] !== 'object');
-      send(sender, sent[0]);
-      send(partner, sent[1]);
+      const areBothCompressed = first.sentAs !== undefined && second.sentAs !== undefined;
+      send(sender, sent[0], areBothCompressed);
+      send(partner, sent[1], areBothCompressed);
       if (partnerWaits) channel?.meet(sender, partner);
       else channel?.visit(sender, partner);
       return results;

@@ -40,7 +40,7 @@ const CASES: readonly (readonly [update: string, setup: string, rich: number[], 
     `average(if worker == rich then ${V} else gradientAt(x))`,
     'across workers(4, compressor: randomK(count: 2))',
     [0, 1],
-    { bytesUploaded: (40 + 3 * 8) / 4 },
+    { bytesUploaded: 8 },
   ],
 ];
 
