@@ -1,5 +1,6 @@
 /** What the checks and bounds of an optimizer know about the other parts of a run. */
 import type { Surroundings } from '../../api/method.ts';
+import type { ProblemFacts } from '../../api/problem.ts';
 import type { TeamFacts } from '../../api/team.ts';
 import { innermostProblem } from '../objective/full-batch.ts';
 import type { TrainedParts } from './check-fit.ts';
@@ -17,6 +18,10 @@ export function surroundingsOf(parts: Parts): Surroundings {
   const nWorkers = team?.nWorkers ?? graph?.nNodes ?? shape?.nRanks ?? 1;
   return { nWorkers, shape, graph, barrier: team?.barrier, gradientDelay: gradientDelayOf(parts, nWorkers, team) };
 }
+
+/** Whether silent workers are probably a mistake. Without a network, those of a density can be independent chains. */
+export const shouldCommunicate = ({ role }: ProblemFacts, { nWorkers, shape }: Surroundings): boolean =>
+  nWorkers > 1 && (shape !== null || role !== 'density');
 
 function gradientDelayOf({ problem, optimizer, shape }: Parts, nWorkers: number, team?: TeamFacts): number | null {
   const delay = !team || team.isPlain ? 0 : team.constantDelay;

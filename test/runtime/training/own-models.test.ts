@@ -9,7 +9,7 @@ import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { partitionOf, type Split } from '../../../runtime/training/methods/data/partition.ts';
 import { itLong } from '../../size.ts';
-import { assertNear } from '../bodies/methods/run-file.ts';
+import { assertNear, trainEach } from '../bodies/methods/run-file.ts';
 
 /** Ann's labels are twice the feature, Bob's are its negative. Ann has four rows, Bob two. */
 const CLIENTS = 'User;a;target\nann;1;2.0\nbob;1;-1.0\nann;2;4.0\nann;0.25;0.5\nbob;2;-2.0\nann;3;6.0\n';
@@ -101,6 +101,21 @@ describe('metrics of the own models of workers', () => {
     assert.ok(Number(steps) < 50);
     assert.equal(wallClock, steps);
     assert.equal(bytesSent, 0);
+  });
+
+  it('workers that never communicate get a note without a network', async () => {
+    const method = `optimizer mine(period: count, size: count) {
+      x = x - 0.1 * gradientAt(x)
+      if (step + 1) mod period == 0 { x = average(x, among: size) }
+    }`;
+    const rules = ['alone(0.1)', 'mine(9, 4)', 'mine(2, 1)', 'mine(2, 2)', 'sgd(0.1)', 'localSgd(0.1, period: 2)'];
+    const runs = await trainEach(
+      `${ALONE}\n${method}`,
+      'train quadratic([1]) with rule across workers(4) for 5 steps',
+      rules,
+    );
+    const noted = rules.filter((_, k) => runs[k].notes.some((note) => note.includes('never communicated')));
+    assert.deepEqual(noted, rules.slice(0, 3));
   });
 
   it('workers that never communicate do not reach a loss that only the mean of their models has', async () => {

@@ -50,12 +50,12 @@ describe('warnings in the body of a method', () => {
     assert.equal(counter.issues[0].fixes?.[0].replacement, 'state t: real = 0');
   });
 
-  it('find workers that never communicate on a network', async () => {
+  it('find workers that never communicate, with and without a network', async () => {
     const text = (rest: string) =>
       `optimizer mine { x = x - gradientAt(x) }\nexperiment e { train quadratic([1, 4]) with mine across workers(4) ${rest} for 9 steps }`;
     const codes = async (rest: string) => (await analyze(text(rest))).issues.map(({ code }) => code);
     assert.deepEqual(await codes('on torus(4, bandwidth: 1 GB/s) using ring'), ['method/no-communication']);
-    assert.deepEqual(await codes(''), []);
+    assert.deepEqual(await codes(''), ['method/no-communication']);
   });
 
   it('point from `print`, from a vector and from a state in a chart to `measure`', async () => {
