@@ -5,8 +5,8 @@ import { addStep, balancedPaths, hasUnequalPlanes } from '../../networks/routing
 import { countPlanes, pathsOnPlanes } from '../../networks/routing/planes.ts';
 import { createRouter } from '../../networks/routing/routing.ts';
 
-/** Whether a simulation on `network` is faster with `moved` than with the given schedule. */
-export type ScheduleTrial = (moved: Schedule, network: Network) => boolean;
+/** See `PlaneTrial`. */
+export type ScheduleTrial = (moved: Schedule, network: Network) => boolean | undefined;
 
 interface Connection {
   readonly src: number;

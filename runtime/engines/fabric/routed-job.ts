@@ -105,7 +105,7 @@ function onBalancedPlanes(
   const winsTrial: PlaneTrial = (moved, on) => {
     const after = forTrial(moved);
     const before = forTrial(paths.map(({ links }) => links));
-    return after !== undefined && before !== undefined && isClearlyShorter(trialTime(on, after), trialTime(on, before));
+    return after && before && isClearlyShorter(trialTime(on, after), trialTime(on, before));
   };
   return balancedPaths(network, paths, winsTrial)?.map((links) => [packed({ links })]) ?? flows;
 }

@@ -38,8 +38,8 @@ export function hasUnequalPlanes(network: Network): boolean {
   return [...siblings].some(([plane, [first]]) => speedOf(plane) !== speedOf(first));
 }
 
-/** Whether a simulation on `network` is faster with `moved` than with the given paths. */
-export type PlaneTrial = (moved: readonly Int32Array[], network: Network) => boolean;
+/** Whether a simulation on `network` is faster with `moved` than with the given paths; `undefined` if it would take too long. */
+export type PlaneTrial = (moved: readonly Int32Array[], network: Network) => boolean | undefined;
 
 /** Other links for each path; `undefined` unless they relieve the busiest ports, and make large messages faster. */
 export function balancedPaths(
@@ -59,9 +59,11 @@ export function balancedPaths(
   const found = moved.map((links) => Int32Array.from(links, (link) => inFile?.[link] ?? link));
   // Steps can overlap, as in pipelined trees, so only the total load bounds the time of the given paths.
   const allAtOnce = [paths.map(({ chunks }, path) => ({ path, chunks }))];
-  if (timeOf(moved, steps, speeds) < ALMOST * timeOf(given, allAtOnce, speeds)) return found;
   const bandwidth = speeds.map((_, link) => speeds[numberOf?.[link] ?? link]);
-  return winsTrial(found, { ...written, bandwidth }) ? found : undefined;
+  const isFaster =
+    winsTrial(found, { ...written, bandwidth }) ??
+    timeOf(moved, steps, speeds) < ALMOST * timeOf(given, allAtOnce, speeds);
+  return isFaster ? found : undefined;
 }
 
 function stepsOf(paths: readonly SteppedPath[]): Steps {

@@ -15,8 +15,10 @@ const MAX_TRANSFERS = 10_000;
 /** Channels take the planes in turn. Otherwise, the fastest for large messages in `flow`: spread over the lanes, on the routes of the network, or on one lane. */
 export function chooseLanes(schedule: Schedule, network: Network): Schedule {
   const timeOf = (candidate: Schedule, on: Network): number => trialTime(on, writeSchedule(network, candidate));
-  const winsTrial = (moved: Schedule, on: Network): boolean =>
-    countTransfers(schedule) <= MAX_TRIAL_TRANSFERS && isClearlyShorter(timeOf(moved, on), timeOf(schedule, on));
+  const winsTrial = (moved: Schedule, on: Network): boolean | undefined =>
+    countTransfers(schedule) > MAX_TRIAL_TRANSFERS
+      ? undefined
+      : isClearlyShorter(timeOf(moved, on), timeOf(schedule, on));
   const inTurn = onPlanes(schedule, network, winsTrial);
   if (inTurn) return spreadOverLanes(inTurn, network);
   const spread = spreadOverLanes(schedule, network);
