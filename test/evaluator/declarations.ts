@@ -16,7 +16,7 @@ export interface Declarations {
 
 export interface Features {
   readonly isMethod?: boolean;
-  /** The export has no functions with statements or recursion. */
+  /** An exported program is one file, and has no functions with statements or recursion. */
   readonly isExported?: boolean;
 }
 
@@ -56,7 +56,7 @@ export function randomDeclarations(random: RandomStream, { isMethod = false, isE
   addConstant(pick(random, ['c1', 'k']), randomType(scope));
   addFunction('f1');
   addConstant('c2', randomType(scope));
-  const imported = lines.splice(0, random.integer(lines.length));
+  const imported = lines.splice(0, isExported ? 0 : random.integer(lines.length));
   // The order of declarations has no meaning.
   if (random.integer(2)) lines.reverse();
   if (imported.length > 0) lines.unshift('import "./other.syncline"');
