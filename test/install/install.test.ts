@@ -170,10 +170,19 @@ describe('the package', function () {
       expect linprog([0, 0, 1], [[1 / 25e9, 0, -1], [0, 1 / 50e9, -1]], [0, 0], [[1, 1, 0]], [3e9])[0] == 0.04 within 0.001%
       expect linprog([2e-10, 1e-10, 3e-10], [[-1, -1, -1]], [-1e9])[0] == 0.1 within 0.001%
       expect linprog([1, 0], [[-4e10, 1], [0, -1e-10]], [0, -9], integers: [0])[0] == 3 and linprog([0, 1], [[1, -1e9], [-1, 0]], [0, -1], integers: [1])[0] == 1
+      expect linprog([-3, -2], [[1, 3], [0.1 + 0.2 - 0.3, 3], [1, 2]], [10, 4, 3])[0] == -9
+      expect linprog([-1, -2], [[2, 2], [0, 1], [3, 2]], [1e18, 9, 3])[0] == -3
+      expect linprog([-1, -1], [[cos(k * ${Math.PI / 2}), sin(k * ${Math.PI / 2})] for k in 0 ..< 4], [1, 1, 1, 1])[0] == -2
+      expect linprog([-1, -1], [[1, 1], [1, 2], [-1, -1]], [1e30, 1, -2])[0] == 1 / 0
+      expect linprog([-1, 0], [[1e-15, -1], [0, 1], [-1, 0]], [0, 100, -1])[0] == -1e17 within 0.001%
+      expect linprog([2, 5], [[1, -1e12], [1, 0], [-1, 0]], [0, 4, -3], integers: [1])[0] == 11
     }`;
     writeFileSync(path.join(solver, 'x.syncline'), paper.slice(0, paper.indexOf('fn mooreSteps')) + experiment);
     const args = ['test', '--plugin', 'syncline-plugin-linear-programs', 'x.syncline'];
-    assert.match(execute(commandOf(cwd, 'syncline'), args, { cwd: solver }), /8 passed/);
+    assert.match(execute(commandOf(cwd, 'syncline'), args, { cwd: solver }), /14 passed/);
+    const property = path.resolve('test/install/random-linear-programs.ts');
+    const installed = path.join(solver, 'node_modules/syncline-plugin-linear-programs');
+    execute('node', ['--import', 'tsx', property, installed], { cwd: process.cwd() });
   }
 
   /** The same topology as one file, tested without a compiler. */

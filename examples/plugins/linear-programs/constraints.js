@@ -1,5 +1,5 @@
 // @ts-check
-/** Reads the constraints of `linprog` from dense or sparse matrices, and checks a solution against them. */
+/** Reads the constraints of `linprog` from dense or sparse matrices. */
 
 /** @typedef {readonly number[]} Vector */
 /** @typedef {{ suffix: 'Ub' | 'Eq', matrix: readonly Vector[], bounds: Vector, nVariables: number }} Block */
@@ -12,6 +12,7 @@
 export function constraintsOf(block, isSparse) {
   const { suffix, matrix, bounds } = block;
   if (!matrix.every((row) => row.every(Number.isFinite))) throw new Error(`expected finite numbers in \`a${suffix}\``);
+  if (bounds.some(Number.isNaN)) throw new Error(`expected numbers in \`b${suffix}\`, found NaN`);
   return (isSparse ? sparseRows(block) : denseRows(block)).map((row, i) => {
     const nonzero = [...row.entries()].filter(([, value]) => value !== 0);
     return {
@@ -52,28 +53,3 @@ function sparseRows({ suffix, matrix, bounds, nVariables }) {
 
 /** @type {(index: number, length: number) => boolean} */
 const isIndex = (index, length) => Number.isInteger(index) && index >= 0 && index < length;
-
-/** Relative to the terms of a constraint. */
-const TOLERANCE = 1e-5;
-/** The error of a continuous variable, relative to the largest one after scaling. */
-const NOISE = 1e-12;
-
-/**
- * @param {Vector} x
- * @param {import('./scale.js').Program} program
- * @param {Vector} units The factors by which the variables were scaled.
- */
-export function meetsConstraints(x, { constraints, integers }, units) {
-  const isInteger = new Set(integers);
-  const largest = x.reduce((most, value, i) => (isInteger.has(i) ? most : Math.max(most, value / units[i])), 0);
-  return constraints.every(({ indices, values, bound, isEquation }) => {
-    let excess = -bound;
-    let allowed = TOLERANCE * Math.abs(bound);
-    for (const [k, i] of indices.entries()) {
-      excess += values[k] * x[i];
-      allowed +=
-        Math.abs(values[k]) * (TOLERANCE * Math.abs(x[i]) + (isInteger.has(i) ? 0 : NOISE * largest * units[i]));
-    }
-    return (isEquation ? Math.abs(excess) : excess) <= allowed;
-  });
-}
