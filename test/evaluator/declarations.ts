@@ -1,7 +1,7 @@
 /** Generates the constants and functions of a program, some of them in an imported file. */
 import type { RandomStream } from '../../runtime/api/random.ts';
 import { pick } from '../seeded.ts';
-import { condition, expression } from './expressions.ts';
+import { condition, expression, listComprehension } from './expressions.ts';
 import { declare, freeName, randomType, type Scope } from './scope.ts';
 import { block, braced, checksum } from './statements.ts';
 import { bind, type Environment, floorMod, read, type Term, type Type, term } from './terms.ts';
@@ -27,15 +27,15 @@ export function randomDeclarations(random: RandomStream, { isMethod = false, isE
   let constants: Environment = new Map();
   const lines: string[] = [];
 
-  function addConstant(name: string, type: Type): void {
-    const { text, value } = expression(type, scope, 1 + random.integer(2));
+  function addConstant(name: string, type: Type, given?: Term<unknown>): void {
+    const { text, value } = given ?? expression(type, scope, 1 + random.integer(2));
     lines.push(`let ${name} = ${text}`);
     constants = bind(constants, name, value(constants));
     scope = declare(scope, name, type, 'constant');
   }
 
   function addFunction(name: string): void {
-    const type = pick(random, ['time', 'list', isMethod ? 'vector' : 'number']);
+    const type = pick<keyof typeof TYPE_NAMES>(random, ['time', 'list', isMethod ? 'vector' : 'number']);
     const first = freeName(scope);
     const withFirst = declare({ ...scope, isMethod: type === 'vector' }, first, 'number');
     const second = freeName(withFirst);
@@ -51,7 +51,8 @@ export function randomDeclarations(random: RandomStream, { isMethod = false, isE
     scope = { ...scope, functions: [...scope.functions, { name, params: ['number', type], result, call }] };
   }
 
-  addConstant('c0', 'list');
+  // Constants are inlined, so its variable meets the variables of each place that reads it.
+  addConstant('c0', 'list', listComprehension(scope, 1));
   addFunction('f0');
   addConstant(pick(random, ['c1', 'k']), randomType(scope));
   addFunction('f1');

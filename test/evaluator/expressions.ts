@@ -17,16 +17,18 @@ import {
 /** `depth` limits the operands. */
 type Form<T> = (scope: Scope, depth: number) => Term<T>;
 
+type ValuesOf<Types extends readonly Type[]> = { [I in keyof Types]: Values[Types[I]] };
+
 /** An operation on operands of the given types. `$0` in the template stands for the first one. */
 function operation<const Operands extends readonly Type[], T>(
   template: string,
   types: Operands,
-  apply: (...operands: { [I in keyof Operands]: Values[Operands[I]] }) => T,
+  apply: (...operands: ValuesOf<Operands>) => T,
 ): Form<T> {
   return (scope, depth) => {
     const operands = types.map((type) => expression(type, scope, depth));
     const text = template.replace(/\$(\d)/g, (_, index) => operands[index].text);
-    return term(text, (env) => apply(...(operands.map((operand) => operand.value(env)) as Parameters<typeof apply>)));
+    return term(text, (env) => apply(...(operands.map((operand) => operand.value(env)) as ValuesOf<Operands>)));
   };
 }
 
@@ -59,6 +61,8 @@ const LITERALS: { readonly [T in Type]: Form<Values[T]> } = {
   vector: operation('vector([$0, $1, $2])', ['number', 'number', 'number'], (...items) => items),
 };
 
+export const listComprehension = comprehension(operation('$0 + $1', ['number', 'number'], (a, b) => a + b));
+
 const FORMS: { readonly [T in Type]: readonly Form<Values[T]>[] } = {
   number: [
     operation('($0 + $1)', ['number', 'number'], (a, b) => a + b),
@@ -84,7 +88,7 @@ const FORMS: { readonly [T in Type]: readonly Form<Values[T]>[] } = {
     operation('reversed($0)', ['list'], (items) => items.toReversed()),
     operation('([$0] + sort($1))', ['number', 'list'], (a, items) => [a, ...items.toSorted((x, y) => x - y)]),
     comprehension(operation('$0', ['number'], (a) => a)),
-    comprehension(operation('$0 + $1', ['number', 'number'], (a, b) => a + b)),
+    listComprehension,
     filteredComprehension,
   ],
   pairs: [

@@ -21,7 +21,8 @@ function blamesTrunk(point: ExplainedPoint, bytes: number, messagesPerStep: numb
   const cause = point.changes.find(({ kind, isCause }) => kind === 'bandwidth' && isCause);
   matches(cause, { time: time / 2, gain: 0.5, cables: { length: 1 } });
   hasAll(['label', 'text', 'lowerBound', 'untried', 'nSimulations', 'selection'], Object.keys({ ...point, ...cause }));
-  const cable = point.cables[cause?.cables?.[0] ?? -1];
+  assert.ok(cause && 'cables' in cause);
+  const cable = point.cables[cause.cables[0]];
   matches(cable, { ...TRUNK, vertices: [4, 5], bandwidth: 1e9, latency: 0, links: { length: 2 }, source: { line: 5 } });
   const link = point.limitingLinks.find(({ from, to }) => from === TRUNK.from && to === TRUNK.to);
   matches(link, { lanes: 1, idleLanes: 0, bytes, utilization: 1, messagesPerStep, isEveryStep: true });
