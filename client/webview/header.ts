@@ -94,6 +94,7 @@ export function createHeader(
       save.hidden = !view.report || (view.report.rows.length === 0 && !view.report.unfinished);
       live.hidden = view.from !== undefined;
       sentence.textContent = statusSentence(view);
+      sentence.title = repeat.hidden ? '' : sentence.textContent;
       progress.setAttribute('aria-valuemax', String(total));
       progress.setAttribute('aria-valuenow', String(done));
       progress.dataset.state = view.state;

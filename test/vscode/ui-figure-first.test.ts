@@ -46,6 +46,7 @@ describe('the results in a window of 1100 x 720', () => {
     await offer.waitFor();
     assert.match(await panel.locator('.claim .detail').innerText(), /one random seed/);
     await workbench.shoot('one-seed');
+    assert.ok((await panel.locator('.status').boundingBox())!.height < 30, 'the status has one line');
     await offer.click();
     await panel.locator('.claim .detail', { hasText: 'over 5 seeds' }).waitFor();
     await reaches('done');

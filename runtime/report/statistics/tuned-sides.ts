@@ -26,7 +26,8 @@ export function describeTuning(condition: Expr, point: number, results: Results)
     new Set(sides.map((side) => axisValueAt(results.grid, side.point, axis))).size > 1;
   const naming = [...namingAxes(results)].filter(differs);
   const texts = sides.flatMap(({ point: at, selected }) => {
-    const settings = [results.describePoint(at, new Set(selected)), ...chosenTexts({ chosen: results.chosenAt?.(at) })];
+    const best = results.describePoint(at, new Set(selected));
+    const settings = [best && `the best ${best}`, ...chosenTexts({ chosen: results.chosenAt?.(at) })];
     const text = settings.filter(Boolean).join(', ');
     const tuned = selected.flatMap((axis) => results.grid.companions(axis));
     const name = results.describePoint(at, new Set(naming.filter((axis) => !tuned.includes(axis))));

@@ -1,4 +1,5 @@
 /** Records for what a training has drawn random numbers. */
+import type { Pace } from '../../api/clock.ts';
 import type { OptimizerFacts } from '../../api/method.ts';
 import type { RandomSource } from '../../api/training.ts';
 import type { StreamUsage } from '../../base/random/random-stream.ts';
@@ -8,7 +9,7 @@ export interface RandomSources {
   readonly times: StreamUsage;
   /** For any other stream, whose name may end with a worker. */
   usageOf(name: string): StreamUsage;
-  drawn(optimizer: OptimizerFacts): readonly RandomSource[];
+  drawn(optimizer: OptimizerFacts, pace: Pace | undefined): readonly RandomSource[];
 }
 
 /** The streams that choose who takes part in a step. */
@@ -25,13 +26,15 @@ export function createRandomSources(): RandomSources {
       if (name === 'clock') return clock;
       return EVENT_STREAMS.test(name) ? events : iterates;
     },
-    drawn({ hasFlowTime, meets }) {
-      // Other methods than those in continuous time use `clock` for any number that their workers share.
+    drawn({ hasFlowTime, meets }, pace) {
+      // Methods in continuous time draw their events from `clock`, and bodies any number that their workers share.
       const hasEventClock = clock.isDrawn && (hasFlowTime || meets);
+      // The iterations of an aggregator depend on its inputs.
+      const hasTimedAggregations = iterates.isDrawn && Boolean(pace?.aggregationSpeed);
       return [
         ...(iterates.isDrawn || clock.isDrawn ? (['iterates'] as const) : []),
         ...(events.isDrawn || hasEventClock ? (['events'] as const) : []),
-        ...(times.isDrawn ? (['times'] as const) : []),
+        ...(times.isDrawn || hasTimedAggregations ? (['times'] as const) : []),
       ];
     },
   };

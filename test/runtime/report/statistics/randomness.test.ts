@@ -50,6 +50,7 @@ const CASES: Readonly<Record<string, readonly string[]>> = {
     'vary sigma = [0, 1]',
     'let probe = loss + loss[sigma: 1]',
   ],
+  'timed aggregations': [training(NOISY, 'sgd(0.1)', ', aggregator: geometricMedian, aggregationSpeed: 1 GFLOP/s')],
   'hashed routes of a training': [
     `train ${EXACT} with sgd(0.1) across workers(8) on ${FABRIC} using halvingDoubling for 2 steps`,
     'routes ecmp',
