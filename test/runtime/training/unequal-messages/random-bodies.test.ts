@@ -35,6 +35,19 @@ async function checkBody(body: RandomBody): Promise<void> {
 }
 
 describe('unequal workers', () => {
+  it('keep the priority of their groups on a busy link when they are rotated', () => {
+    const counts = new Array(3).fill([1, 1, 1, 1, 1, 1]);
+    const lines = (['average', 'grouped'] as const).map((call) => ({ call, form: 'direct' as const, counts }));
+    return checkBody({
+      lines,
+      topology: 'ring',
+      algorithm: 'ring',
+      computeTimes: [1, 1, 4, 1, 1, 1],
+      isDataflow: true,
+      shift: 1,
+    });
+  });
+
   it('send the bytes of a count by hand, in a time that does not depend on their numbers', () =>
     fc.assert(fc.asyncProperty(randomBodies, checkBody), {
       numRuns: Number(process.env.SYNCLINE_BODIES ?? cases(200)),
