@@ -69,6 +69,7 @@ def agreed(worker: Worker, v: Tensor) -> Tensor:
     parts = v.parts if isinstance(v, Compressed) else []
     form = [(one.offset, type(one.compressor).__name__, len(one.payload[0]), one.factor is None) for one in parts]
     settings = [arg for one in parts for arg in vars(one.compressor).values() if isinstance(arg, (int, float, str))]
-    code = 1 + int(hashlib.sha256(repr((form, settings)).encode()).hexdigest()[:8], 16) if isinstance(v, Compressed) else 0
+    digest = hashlib.sha256(repr((form, settings)).encode()).hexdigest()
+    code = 1 + int(digest[:8], 16) if isinstance(v, Compressed) else 0
     codes = set(gatherNumbers(worker.ranks, code))
     return v.as_subclass(Tensor) if 0 in codes else v if len(codes) == 1 else Compressed.of(v, [])

@@ -5,7 +5,7 @@ import { expand } from '../../../../runtime/operations/expand.ts';
 import { createExperimentRun } from '../../../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { analyze, fullText } from '../../../language/marks.ts';
-import { cases } from '../../../size.ts';
+import { bySize } from '../../../size.ts';
 import { assertNear } from '../../bodies/methods/run-file.ts';
 import { auditRun } from '../audit/audit-run.ts';
 import { countBytes, hasServer, type RandomBody, randomBodies, textOf } from './random-bodies.ts';
@@ -50,6 +50,6 @@ describe('unequal workers', () => {
 
   it('send the bytes of a count by hand, in a time that does not depend on their numbers', () =>
     fc.assert(fc.asyncProperty(randomBodies, checkBody), {
-      numRuns: Number(process.env.SYNCLINE_BODIES ?? cases(200)),
+      numRuns: Number(process.env.SYNCLINE_BODIES ?? bySize({ reduced: 5, complete: 50, exhaustive: 500 })),
     }));
 });
