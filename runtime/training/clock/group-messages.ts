@@ -30,11 +30,8 @@ const compare = (a: Sending, b: Sending): number =>
   (a.replyShare ?? 0) - (b.replyShare ?? 0);
 
 export function groupMessages(channel: ChannelMessages, senders: readonly number[], step: number): GroupMessages {
-  const { byWorker } = channel;
   const first = messageOf(channel, senders[0] ?? 0, step);
-  const isLikeFirst = (worker: number): boolean =>
-    byWorker?.[worker] === first || compare(messageOf(channel, worker, step), first) === 0;
-  if (!byWorker || senders.every(isLikeFirst)) {
+  if (!channel.byWorker || senders.every((worker) => compare(messageOf(channel, worker, step), first) === 0)) {
     return {
       areEqual: true,
       largest: first,
