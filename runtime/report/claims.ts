@@ -22,7 +22,7 @@ import { assessAtBisectionBounds, readsBisection } from './statistics/bisection-
 import { valueOrMissing } from './statistics/bounds.ts';
 import { noteOnAveraging, noteOnDirection } from './statistics/claim-notes.ts';
 import { describeOutcomes } from './statistics/outcomes.ts';
-import { dependsOnSeed } from './statistics/randomness.ts';
+import { anyDependsOnSeed } from './statistics/randomness.ts';
 import { createDifferences, describeDifference } from './statistics/seed-noise.ts';
 import { describeTuning } from './statistics/tuned-sides.ts';
 
@@ -119,7 +119,7 @@ function restsOnOneSeed(
 ): boolean {
   if (results.nRepeats > 1) return false;
   const parts = where ? [condition, where] : [condition];
-  return points.some((point) => parts.some((part) => dependsOnSeed(experiment, results, point, part)));
+  return parts.some((part) => anyDependsOnSeed(experiment, results, points, part));
 }
 
 type Sides = Pick<Known, 'measured' | 'limit' | 'unit'>;

@@ -1,4 +1,5 @@
 /** Whole explanations and reports of the experiments in this folder. `examples.test.ts` checks the examples' reports. */
+
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { formatExplanation } from '../../cli/print/format-explanation.ts';
@@ -13,10 +14,12 @@ import { searchInThread } from '../../runtime/operations/search/search-in-thread
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
 import { analyze } from '../language/marks.ts';
+import { itLong } from '../size.ts';
 import { assertReference } from './assert-reference.ts';
 import { reportsText } from './report-text.ts';
 
 const MAX_LISTED = 12;
+const LONG = ['closedForm', 'slowReductions', 'enginesDisagree', 'outOfMemory'];
 
 function describeReferences(subject: string, textOf: (experiment: Experiment, file: PlannedFile) => string): void {
   const source = readFileSync(`test/references/${subject}.syncline`, 'utf8');
@@ -29,7 +32,9 @@ function describeReferences(subject: string, textOf: (experiment: Experiment, fi
       file = planned;
     });
     for (const [index, name] of names.entries())
-      it(name, () => assertReference(`${subject}/${name}`, textOf(file.plan.experiments[index], file)));
+      (LONG.includes(name) ? itLong : it)(name, () =>
+        assertReference(`${subject}/${name}`, textOf(file.plan.experiments[index], file)),
+      );
 
     it('have no reference without an experiment', () => {
       assert.deepEqual(readdirSync(`test/references/${subject}`).sort(), names.map((name) => `${name}.txt`).sort());

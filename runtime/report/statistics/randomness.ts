@@ -6,9 +6,9 @@ import type { AllReduceMetric, StepMetric } from '../../api/metrics.ts';
 import { isOperation, operationOf, stopConditionOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { SummaryRecord } from '../../api/run.ts';
-import { parseCurveValueName } from '../../base/expr/curve-value.ts';
+import { CURVE_VALUE, parseCurveValueName } from '../../base/expr/curve-value.ts';
 import { createPointScopes, type MetricAt } from '../../base/expr/point-scope.ts';
-import { namesRead } from '../../base/expr/walk.ts';
+import { findCall, namesRead } from '../../base/expr/walk.ts';
 import type { Results } from '../results.ts';
 import { valueOrMissing } from './bounds.ts';
 import { withoutRaw } from './quantities.ts';
@@ -40,11 +40,29 @@ export function dependsOnSeed(experiment: Experiment, results: Results, run: num
   return isRandom;
 }
 
+/** The same for any of these runs. It evaluates nothing if no run has a random metric that `expr` names. */
+export function anyDependsOnSeed(
+  experiment: Experiment,
+  results: Results,
+  runs: readonly number[],
+  expr: Expr,
+): boolean {
+  if (!operationOf(experiment.run).isRandom) return false;
+  const resolved = results.quantities.resolve(expr);
+  const names = [...namesRead([resolved], results.columns)];
+  const mayDepend =
+    findCall(resolved, ({ fn }) => fn === CURVE_VALUE) !== undefined ||
+    results.finished.some(
+      (record) => record?.type === 'summary' && names.some((name) => isRandomMetric(experiment, record, name)),
+    );
+  return mayDepend && runs.some((run) => dependsOnSeed(experiment, results, run, expr));
+}
+
 /** The same for one metric of one run. */
 export function isRandomMetric(experiment: Experiment, record: SummaryRecord, name: string): boolean {
   const { run, computed, columns, derived, metrics } = experiment;
+  if (record.randomMetrics?.length === 0 || !operationOf(run).isRandom) return false;
   const metric = withoutRaw(name);
-  if (!operationOf(run).isRandom) return false;
   const isRandom = (other: string): boolean => isRandomMetric(experiment, record, other);
   const onCurve = parseCurveValueName(metric);
   if (onCurve) return isRandom(onCurve.metric) || isRandom(onCurve.axis);

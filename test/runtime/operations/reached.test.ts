@@ -38,7 +38,7 @@ describe('time to a condition', () => {
     );
     assert.match(
       expectations[0].detail,
-      /^not reached: 2\.058 after 20 steps at rule = sgd\(lr: 0\.3\), goal = 0\.05$/,
+      /^not reached: 2\.058 after 20 steps at rule = sgd\(lr: 0\.3\), goal = 0\.05; one random seed$/,
     );
     assert.match(expectations[6].detail, /^not reached: the run diverged after 2 steps at /);
     const times = rows.map(({ wallClock, elapsedTime, cost }) => [wallClock, elapsedTime, cost === null]);

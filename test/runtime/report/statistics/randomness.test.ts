@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { equalWithinRounding } from '../../../../runtime/base/numbers/rounding.ts';
 import { collectResults } from '../../../../runtime/report/results.ts';
-import { dependsOnSeed } from '../../../../runtime/report/statistics/randomness.ts';
+import { anyDependsOnSeed } from '../../../../runtime/report/statistics/randomness.ts';
 import { sample } from '../../../size.ts';
 import { runOf } from '../report-of.ts';
 
@@ -80,7 +80,7 @@ describe('dependsOnSeed', () => {
           const values = all.repeatsOf(point).map((repeat) => Number(all.rawScopeAt(point, repeat).lookup(name)));
           const differs = values.some((value) => !equalWithinRounding(value, values[0]));
           if (differs || DECIDED.includes(name))
-            assert.equal(dependsOnSeed(single, first, point, { op: 'name', name }), differs, `${name}: ${values}`);
+            assert.equal(anyDependsOnSeed(single, first, [point], { op: 'name', name }), differs, `${name}: ${values}`);
         }
       }
     });
