@@ -41,6 +41,7 @@ import { type Asked, askedFor } from './point-samples.ts';
 import { axisValueAt, type Results } from './results.ts';
 import { NOTE_ON_ROUGH_LINE } from './rough-values.ts';
 import { endsEarly } from './statistics/outcomes.ts';
+import { isCostUnderBudget } from './training-target.ts';
 import { withUnreached } from './unreached-marks.ts';
 
 /** `place` is the index of the chart in the experiment. */
@@ -58,26 +59,22 @@ export function createChart(chart: Chart, place: number, results: Results, exper
     groups.push(...data.groups);
     return { data, facts: data.groups.map((group) => curves.get(group)) };
   };
+  const build = (own: Chart): ChartModel => modelOf(withoutBestCost(own, experiment, results), kind, results, dataOf);
   const model =
     siblings.length > 0
       ? joinTables(
           siblings.map((figure, i) =>
-            modelOf(
-              {
-                ...chart,
-                args: {
-                  ...chart.args,
-                  value: { is: 'figure', figure },
-                  valueTitle: { is: 'value', value: textsOf(values.valueTitle)[i] ?? '' },
-                },
+            build({
+              ...chart,
+              args: {
+                ...chart.args,
+                value: { is: 'figure', figure },
+                valueTitle: { is: 'value', value: textsOf(values.valueTitle)[i] ?? '' },
               },
-              kind,
-              results,
-              dataOf,
-            ),
+            }),
           ),
         )
-      : modelOf(chart, kind, results, dataOf);
+      : build(chart);
   const ofRuns = model.incomplete ?? incompleteRuns(pointsRead, results, model)?.incomplete;
   const ofBounds = noteOnBisection(chart, results, experiment);
   const ofSamples = [...curves.values()].some(({ isRough }) => isRough) && NOTE_ON_ROUGH_LINE;
@@ -101,6 +98,13 @@ export function createChart(chart: Chart, place: number, results: Results, exper
     ...(ofBounds && { hasBounds: true }),
   };
   return asFigure(withEngines(annotated, chart, results, experiment), values);
+}
+
+function withoutBestCost(chart: Chart, experiment: Experiment, results: Results): Chart {
+  const { best, value } = chart.args;
+  const isAuto = best?.is === 'value' && best.value === 'auto';
+  if (!isAuto || value?.is !== 'figure' || !isCostUnderBudget(value.figure.expr, experiment, results)) return chart;
+  return { ...chart, args: { ...chart.args, best: { is: 'value', value: 'none' } } };
 }
 
 interface PlotData {

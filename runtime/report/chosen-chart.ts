@@ -9,7 +9,9 @@ import { drawnFigures } from '../base/expr/chart-title.ts';
 import { byX } from '../charts/build/series.ts';
 import { isDrawn } from '../charts/drawing/log-scale.ts';
 import { CHART_KINDS } from '../plugins/chart-kinds.ts';
+import { describeChart } from './answers/chart-answer.ts';
 import { createChart } from './charts.ts';
+import { createStudy } from './comparison/study.ts';
 import { chartLineOf, isHistory } from './default-charts/chart-line.ts';
 import { withComparableSeries } from './default-charts/coupled-axes.ts';
 import { historyChart } from './default-charts/training-chart.ts';
@@ -44,17 +46,18 @@ function drawnWith({ place, model }: WrittenChart, choice: ChartChoice, view: Vi
   const written = experiment.charts[place];
   const isKnown = written && CHART_KINDS.some(({ name }) => name === written.kind);
   const own = !isKnown && model.kind !== 'heatmap' && withoutLine(model, choice, view);
-  if (own) return restyled(own, choice);
+  if (own) return restyled(own === model ? own : { ...own, sentences: [] }, choice);
   const chart = isKnown ? chosenChart(written, choice, experiment) : chartOf(model, choice, experiment, !written);
   const shown = experiment.search ? shownIn(chart, experiment, records) : view;
   const results = resultsOfView(shown);
   const isDefaultSweep = !written && !experiment.search && chart.kind !== 'heatmap';
-  return createChart(
+  const drawn = createChart(
     chart,
     place,
     isDefaultSweep ? withComparableSeries(results, experiment) : results,
     shown.experiment,
   );
+  return describeChart(chart, drawn, createStudy(shown.experiment, results, experiment)).model;
 }
 
 /** Default charts that show more than a `chart` line can, such as histories without a trace, or a Pareto front. */

@@ -1,4 +1,4 @@
-/** Sorts the notes of a report into an answer of one sentence, warnings that must stay visible, and notes that can be folded. */
+/** Sorts the notes of a report into the verdict, warnings that must stay visible, and notes that can be folded. */
 
 import type { Note } from '../api/note.ts';
 import type { Answer, ExperimentReport } from '../api/report.ts';
@@ -17,8 +17,11 @@ const isDescription = ({ role }: Note): boolean => role === 'description';
 export function headlineOf(report: ExperimentReport): Headline {
   const sentences = sentencesOf(report.answer);
   const answer = sentences.find(({ role }) => role === 'answer') ?? sentences.at(0);
+  const verdict = sentences.filter(
+    (note, i) => note === answer || (note.data?.continuesAnswer && sentences[i - 1] === answer),
+  );
   const others = [
-    ...sentences.filter((note) => note !== answer),
+    ...sentences.filter((note) => !verdict.includes(note)),
     ...searchWarnings(report, answer),
     ...notesOf(report),
   ];
@@ -26,7 +29,7 @@ export function headlineOf(report: ExperimentReport): Headline {
   const engines = report.engines.map(({ name }) => `\`${name}\``).join(' and ');
   const fidelity = engines ? [`the network is simulated with fidelity ${engines}`] : [];
   return {
-    answer: composeAnswer([answer], report.answer)?.text,
+    answer: composeAnswer(verdict, report.answer)?.text,
     warnings: [...failed, ...others.filter((note) => !isDescription(note)).map(textOfNote)].map(asSentence),
     notes: [...others.filter(isDescription).map(textOfNote), ...fidelity].map(asSentence),
   };

@@ -60,11 +60,3 @@ export function withShownUnits<M extends ChartModel>(model: M, experiment: Exper
     ...(others && { summary: { ...summary, others } }),
   };
 }
-
-/** The same for the values that the sentence of a chart compares. */
-export function withShownValues(model: ChartModel, experiment: Experiment): ChartModel {
-  const shown = withShownUnits(model, experiment);
-  return model.kind === 'heatmap' && shown.kind === 'heatmap'
-    ? { ...model, value: shown.value }
-    : ({ ...shown, x: model.x } as ChartModel);
-}

@@ -2,7 +2,7 @@
 import type { ChartSeries, SeriesChartModel } from '../../api/report.ts';
 import { andList } from '../../base/text/and-list.ts';
 import { formatNumber } from '../../base/units/format.ts';
-import { quoted } from './ranking.ts';
+import { quoted } from './words.ts';
 
 /** A series scales linearly while it reaches this fraction of the reference line. */
 const MIN_EFFICIENCY = 0.8;

@@ -1,10 +1,13 @@
-/** The answer of a collective or of a step of a workload, for experiments whose chart has no sentence. */
+/** The answer of a collective or of a step of a workload. */
 
 import type { Note } from '../../api/note.ts';
 import { answerNote } from '../../base/notes/note.ts';
-import { type FinishedPoint, labelsOf, meanOf, ranked } from '../finished-points.ts';
-import type { Results } from '../results.ts';
-import { quoted, rounded } from './words.ts';
+import { extent } from '../../base/numbers/extent.ts';
+import { describeComparison, subjectOf } from '../comparison/sentences/describe.ts';
+import { withCaveat } from '../comparison/sentences/phrases.ts';
+import { type FinishedPoint, meanOf } from '../finished-points.ts';
+import type { Finding } from './finding.ts';
+import { rounded } from './words.ts';
 
 /** What an answer says of the time of an operation. */
 export interface Timed {
@@ -33,18 +36,22 @@ export const STEP: Timed = {
 
 export function timeAnswer(
   { metric, takes, details }: Timed,
-  results: Results,
   points: readonly FinishedPoint[],
+  { comparison, statement }: Finding,
 ): Note | undefined {
-  const times = ranked(points, (point) => meanOf(point, metric));
+  if (statement || !comparison) return statement;
+  const { criterion, field, rankings, caveat } = comparison.main;
+  const [verdict] = describeComparison(comparison);
+  const isOfTimes = criterion.quantity.label === metric && field.candidates.length === 0;
+  if (verdict && !isOfTimes && rankings.some(({ entries }) => entries.length > 1)) return verdict;
+  const times = points.flatMap((point) => meanOf(point, metric) ?? []);
   if (times.length === 0) return undefined;
-  const [first, last] = [times[0], times[times.length - 1]];
-  const [shortest, longest] = [first, last].map(({ value }) => rounded(value, 's'));
-  const data = { shortest: first.value, longest: last.value };
-  if (shortest !== longest) {
-    const [fast, slow] = labelsOf([first, last], results).map(quoted);
-    return answerNote('time/result', `${takes} from ${shortest} with ${fast} to ${longest} with ${slow}.`, data);
-  }
-  if (times.length > 1) return answerNote('time/result', `${takes} ${shortest} at all ${times.length} points.`, data);
-  return answerNote('time/result', `${takes} ${shortest}${details(first)}.`, data);
+  const [shortest, longest] = extent(times);
+  const data = { shortest, longest, ...(verdict && { subject: subjectOf(comparison.main) }) };
+  if (verdict && times.length > 1) return { ...verdict, code: 'time/result', data: { ...verdict.data, ...data } };
+  const text =
+    times.length > 1
+      ? `${takes} from ${rounded(shortest, 's')} to ${rounded(longest, 's')}.`
+      : `${takes} ${rounded(shortest, 's')}${details(points[0])}.`;
+  return withCaveat(answerNote('time/result', text, data), caveat);
 }

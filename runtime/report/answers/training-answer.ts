@@ -1,20 +1,26 @@
 /** The answer of a training: which runs reached their target and who was first, which diverged, or how they ended. */
 
+import type { Caveat } from '../../api/comparison.ts';
 import type { Note } from '../../api/note.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { Answer } from '../../api/report.ts';
-import { spreadOf } from '../../base/expr/intervals.ts';
-import { composeAnswer } from '../../base/notes/answer.ts';
+import { composeAnswer, continued } from '../../base/notes/answer.ts';
 import { answerNote, warningNote } from '../../base/notes/note.ts';
+import { extent } from '../../base/numbers/extent.ts';
+import { sampleMean } from '../../base/numbers/sample-mean.ts';
 import { withCommas } from '../../base/units/format.ts';
-import { levelText } from '../../charts/sentences/best-curve.ts';
+import type { Comparison } from '../comparison/compare.ts';
+import { describeComparison, describeStandings, subjectOf } from '../comparison/sentences/describe.ts';
+import { shortfallClauses } from '../comparison/sentences/one-ranking.ts';
+import { goalText, valueTexts, withCaveat } from '../comparison/sentences/phrases.ts';
 import { type FinishedPoint, labelsOf, meanOf, type RankedPoint, ranked } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { shownAsOf } from '../shown-units.ts';
-import { isIncomplete } from '../statistics/outcomes.ts';
-import { drawnTarget, hasCondition, isTimed, limitsOf, type Target, targetOf } from '../training-target.ts';
+import { valueAtProgress } from '../statistics/curves.ts';
+import { drawnTarget, hasCondition, limitsOf, type Target, targetOf } from '../training-target.ts';
+import type { Finding } from './finding.ts';
 import { risenLoss } from './risen-loss.ts';
-import { counted, EQUAL, longerThan, quoted, rounded } from './words.ts';
+import { counted, quoted, rounded } from './words.ts';
 
 interface Training {
   readonly experiment: Experiment;
@@ -23,31 +29,29 @@ interface Training {
   readonly target: Target;
 }
 
-/** `ofChart` is the sentence of the first `chart` line, which says more than the last values do. */
 export function trainingAnswer(
   experiment: Experiment,
   results: Results,
   points: readonly FinishedPoint[],
-  ofChart: Note | undefined,
+  finding: Finding,
 ): Answer | undefined {
   const shown = (target: Target): Target => ({ ...target, unit: shownAsOf(target.metric, experiment) ?? target.unit });
   const training = { experiment, results, points, target: shown(targetOf(experiment)) };
   const risen = risenLoss({ ...training, drawn: drawnTarget(experiment) });
   const problems = [divergence(training), risen].filter((note) => note !== undefined);
   const isWarning = problems.length > 0;
-  if (hasCondition(experiment)) {
-    const limits = limitsOf(training.target, points, results);
-    const { text, isMissed } = arrivals(training, limits);
-    const level = limits.length === 1 ? { levelOf: training.target.metric } : undefined;
+  if (hasCondition(experiment) && finding.comparison) {
+    const nArrived = results.finished.filter((run) => run && results.outcomeOf(run) === 'reached').length;
     const warnings = problems.map((note): Note => ({ ...note, role: 'warning' }));
-    return composeAnswer([answerNote('training/arrivals', text, level), ...warnings], {
-      isWarning: isWarning || isMissed,
+    return composeAnswer([...arrivals(training, finding.comparison, nArrived), ...warnings], {
+      isWarning: isWarning || nArrived < results.nFinished,
     });
   }
   const drawn = { ...training, target: shown(drawnTarget(experiment) ?? training.target) };
-  const hasEnd = !isWarning || (experiment.charts.length === 0 && !(risen && results.grid.nPoints === 1));
-  const end = ofChart ?? (hasEnd ? lastValues(drawn) : undefined);
-  return composeAnswer([...problems, end], { isWarning });
+  if (finding.statement) return composeAnswer([...problems, finding.statement], { isWarning });
+  if (results.grid.nPoints > 1) return composeAnswer([...problems, ...lastValues(drawn, finding)], { isWarning });
+  // The warning about a risen loss has its first and last value.
+  return composeAnswer([...problems, !risen && singleRun(drawn, finding.comparison?.main.caveat)], { isWarning });
 }
 
 const nRunsOf = (points: readonly FinishedPoint[]): number => points.reduce((n, { runs }) => n + runs.length, 0);
@@ -71,47 +75,33 @@ export function divergence({ points, results }: Pick<Training, 'points' | 'resul
   return createNote('training/diverged', `${head}${names}.`, { nDiverged: steps.length, nRuns });
 }
 
-function arrivals(training: Training, limits: readonly number[]): { readonly text: string; readonly isMissed?: true } {
+/** The verdict, after the number of runs that have reached the target unless all have. */
+function arrivals(training: Training, comparison: Comparison, nArrived: number): readonly Note[] {
   const { results, points, target } = training;
-  const nArrived = results.finished.filter((run) => run && results.outcomeOf(run) === 'reached').length;
-  const nRuns = results.nFinished;
-  const goal = limits.length === 1 ? valueOfMetric(target, limits[0]) : 'the condition of `until`';
-  const count = `${nArrived} of ${counted(nRuns, 'run')} reached ${goal}`;
-  const clock = isTimed(points) ? 'wallClock' : 'steps';
-  const times = rankedBy(clock, 'low', {
-    ...training,
-    points: points.filter(({ point }) => !results.outcomesAt(point).some(isIncomplete)),
-  });
-  const [first, next] = times;
-  if (!first) return { text: `${count}${nArrived === 0 ? nearest(training) : ''}.`, isMissed: true };
-  const time = clock === 'steps' ? counted(Math.round(first.value), 'step') : rounded(first.value, 's');
-  const after = `after ${time}${first.runs.length > 1 ? ' on average' : ''}`;
-  if (results.grid.nPoints === 1) return { text: `${nRuns === 1 ? `The run reached ${goal}` : `${count},`} ${after}.` };
-  const [name, other] = labelsOf(next ? [first, next] : [first], results).map(quoted);
-  const nTied = times.filter(({ value }) => value <= first.value * (1 + EQUAL)).length;
-  if (nTied > 1) {
-    const tied = tiedNames(name, other, nTied);
-    if (nArrived === nRuns) return { text: `${tied} are tied: they reach ${goal} ${after}.` };
-    return { text: `${count}: ${tied} are tied, ${after}.`, isMissed: true };
+  const { main } = comparison;
+  const limits = limitsOf(target, points, results);
+  const goal = goalText(main.criterion, limits.length === 1 ? limits[0] : undefined);
+  const count = `${nArrived} of ${counted(results.nFinished, 'run')} reached ${goal}`;
+  const code = 'training/arrivals';
+  const [verdict, ...others] = describeComparison(comparison);
+  if (verdict) {
+    const text =
+      nArrived < results.nFinished ? `${count}: ${continued(verdict.text).replace(goal, 'it')}` : verdict.text;
+    return [{ ...verdict, code, text }, ...others];
   }
-  const unclear = next && isWithinNoise(first, next, clock) ? ', which is within the spread of the seeds' : '';
-  const behind = next ? `; ${other} ${longerThan(first.value, next.value)}${unclear}` : '';
-  if (nArrived === nRuns) return { text: `${name} reaches ${goal}${next ? ' first,' : ''} ${after}${behind}.` };
-  return {
-    text: `${count}: ${name}${next ? ' first,' : ''} ${after}${behind}${neverReached(training)}.`,
-    isMissed: true,
-  };
+  const note = (text: string): readonly Note[] => [
+    withCaveat(answerNote(code, text, limits.length === 1 ? { levelOf: target.metric } : undefined), main.caveat),
+  ];
+  const [ranking] = main.rankings;
+  if (nArrived === 0) return note(`${count}${nearest(training)}.`);
+  if (results.grid.nPoints > 1)
+    return note(`${count}${main.rankings.length === 1 ? shortfallClauses(ranking, main) : ''}.`);
+  if (ranking.nLeaders === 0) return note(`${count}.`);
+  const after = `after ${valueTexts(ranking.entries, main.criterion)[0]}`;
+  const head = results.nFinished === 1 ? `The run reached ${goal} ${after}` : `${count}, ${after} on average`;
+  const change = changeOf(training);
+  return note(`${head}${change ? `; the ${target.metric} ${change}` : ''}.`);
 }
-
-/** Names the points at which every run missed the target, if they are few. */
-function neverReached({ points, results }: Training): string {
-  const missed = points.filter(({ runs }) => runs.every((run) => results.outcomeOf(run) === 'missed'));
-  if (missed.length === 0 || missed.length > MOST_NAMED) return '';
-  return `; ${labelsOf(missed, results).map(quoted).join(' and ')} did not reach it`;
-}
-
-const tiedNames = (first: string, second: string, nTied: number): string =>
-  nTied > 2 ? `${first}, ${second} and ${nTied - 2} more` : `${first} and ${second}`;
 
 /** The points that have a value of the metric in tables, best first. */
 function rankedBy(
@@ -127,51 +117,70 @@ function rankedBy(
   return ranked(points, valueAt, goal);
 }
 
-/** Whether the 95 % confidence intervals of two means overlap, as in the sentences of charts. */
-function isWithinNoise(one: RankedPoint, other: RankedPoint, metric: string): boolean {
-  const [a, b] = [one, other].map(({ runs }) => spreadOf(runs.map(({ metrics }) => metrics[metric] ?? 0)).ci95);
-  return Math.abs(one.value - other.value) <= a + b;
-}
-
-/** `a loss of 0.5`, `an accuracy of 0.9`. */
-const valueOfMetric = ({ metric, unit }: Target, value: number): string => levelText(metric, rounded(value, unit));
-
 function nearest({ points, target, results }: Training): string {
   const [best] = target.limit ? rankedBy(target.metric, target.best, { points, results }) : [];
   if (!best) return '';
   const value = rounded(best.value, target.unit);
   const ofMean = best.runs.some((run) => run.isMetOnlyByMean) ? ', for a mean that no worker has' : '';
   const after = `after ${counted(Math.round(meanOf(best, 'steps') ?? 0), 'step')}${ofMean}`;
-  if (results.grid.nPoints === 1) return `; it is ${value} ${after}`;
+  if (results.grid.nPoints === 1) return `; it ${changeOf({ points, target }) ?? `is ${value}`} ${after}`;
   return `; the nearest has ${value} ${after}, with ${quoted(labelsOf([best], results)[0])}`;
 }
 
-function lastValues({ points, target, results }: Training): Note | undefined {
-  const { metric, unit, best: goal } = target;
-  const all = rankedBy(metric, goal, { points, results });
-  const [best, next] = all;
-  if (!best) return undefined;
-  const value = rounded(best.value, unit);
-  const note = (text: string, data?: Note['data']): Note =>
-    answerNote('training/last-values', text, { metric, value: best.value, ...data });
-  if (results.grid.nPoints === 1) {
-    const steps = counted(Math.round(meanOf(best, 'steps') ?? 0), 'step');
-    const differ = best.runs.some(({ metrics }) => metrics.steps !== best.runs[0].metrics.steps);
-    return note(
-      `The ${metric} is ${value} after ${steps}${differ ? ' on average' : ''}${best.runs.length > 1 ? `, as the mean of ${best.runs.length} seeds` : ''}.`,
-    );
+/** `falls from 2.3 to 0.4`, for the only point. `undefined` if its first value was not stored. */
+function changeOf({
+  points: [point],
+  target: { metric, unit },
+}: Pick<Training, 'points' | 'target'>): string | undefined {
+  const first = firstValueOf(point, metric);
+  const last = meanOf(point, metric);
+  if (first === undefined || last === undefined) return undefined;
+  const [from, to] = [first, last].map((value) => rounded(value, unit));
+  return from === to ? `stays at ${to}` : `${last < first ? 'falls' : 'rises'} from ${from} to ${to}`;
+}
+
+function firstValueOf({ runs }: FinishedPoint, metric: string): number | undefined {
+  const values = runs.map((run) => valueAtProgress(run, metric, { axis: 'step', amount: 0 }, false));
+  return values.every((value) => value !== null) ? sampleMean(values) : undefined;
+}
+
+const LAST_VALUES = 'training/last-values';
+
+function singleRun(training: Training, caveat: Caveat | undefined): Note | undefined {
+  const { metric, unit } = training.target;
+  const [point] = rankedBy(metric, 'low', training);
+  if (!point) return undefined;
+  const { runs, value } = point;
+  const time = meanOf(point, 'elapsedTime');
+  const length = `${counted(Math.round(meanOf(point, 'steps') ?? 0), 'step')}${time ? ` and ${rounded(time, 's')}` : ''}`;
+  const seeds = runs.length > 1 ? `, as the mean of ${runs.length} seeds` : '';
+  const text = `The ${metric} ${changeOf(training) ?? `is ${rounded(value, unit)}`} after ${length}${seeds}.`;
+  const first = firstValueOf(point, metric);
+  return withCaveat(answerNote(LAST_VALUES, text, { metric, value, ...(first !== undefined && { first }) }), caveat);
+}
+
+/** The verdict. If that is only about arrivals, a description adds the final values. */
+function lastValues(training: Training, { comparison, isOfChart }: Finding): readonly Note[] {
+  const { metric, unit, best } = training.target;
+  const verdict = comparison ? describeComparison(comparison) : [];
+  if (!comparison || verdict.length === 0) {
+    const all = rankedBy(metric, best, training);
+    if (all.length === 0) return [];
+    const [from, to] = [all[0], all[all.length - 1]].map(({ value }) => rounded(value, unit));
+    const text = `The ${metric} ends ${from === to ? `at ${to}` : `between ${from} and ${to}`}.`;
+    return [answerNote(LAST_VALUES, text, { metric, value: all[0].value })];
   }
-  const [name, other] = labelsOf(next ? [best, next] : [best], results).map(quoted);
-  if (!next) return note(`${name} ends with ${valueOfMetric(target, best.value)}.`, { levelOf: metric });
-  const last = rounded(all[all.length - 1].value, unit);
-  if (last === value) return note(`All points end with ${valueOfMetric(target, best.value)}.`, { levelOf: metric });
-  if (!goal) return note(`The ${metric} ends between ${value} and ${last}.`);
-  if (rounded(next.value, unit) === value) {
-    const nTied = all.filter((point) => rounded(point.value, unit) === value).length;
-    return note(`${tiedNames(name, other, nTied)} end with the ${goal}est ${metric}, ${value}.`);
-  }
-  const unclear = isWithinNoise(best, next, metric) ? ', which is within the spread of the seeds' : '';
-  return note(
-    `${name} ends with the ${goal}est ${metric}, ${value}; ${other} has ${rounded(next.value, unit)}${unclear}.`,
+  const final = [comparison.main, ...comparison.others].find(({ criterion }) => criterion.form === 'final');
+  if (!final) return verdict;
+  const isOfFinal = ({ data }: Note): boolean => data?.subject === subjectOf(final);
+  const untold = verdict.some(isOfFinal) ? undefined : describeStandings(final);
+  const notes: readonly Note[] = untold ? [...verdict, { ...untold, role: 'description' }] : verdict;
+  if (isOfChart) return notes;
+  const [lowest, highest] = extent(
+    final.rankings.flatMap(({ entries, nLeaders }) => (nLeaders > 0 ? entries[0].score.value : [])),
+  );
+  const data = { metric, value: best === 'high' ? highest : lowest };
+  return notes.map((note) =>
+    isOfFinal(note) ? { ...note, code: LAST_VALUES, data: { ...note.data, ...data } } : note,
   );
 }

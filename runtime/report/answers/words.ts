@@ -9,13 +9,13 @@ export const rounded = (value: number, unit = ''): string => withCommas(formatQu
 /** `1 run`, `1,200 steps`. */
 export const counted = (n: number, noun: string): string => `${withCommas(n)} ${noun}${n === 1 ? '' : 's'}`;
 
-/** Differences below this fraction are no difference. */
-export const EQUAL = 0.005;
+/** `0.31 %` */
+export const relativeGap = (a: number, b: number): string =>
+  `${rounded(Number((100 * Math.abs(b / a - 1)).toPrecision(2)))} %`;
 
-/** Compares a longer time with the shortest: `needs 2.8 times as long`, `needs 4 % longer`, `needs as long`. */
+/** Compares a longer time with the shortest: `needs 2.8 times as long`, `needs 4.1 % longer`. */
 export function longerThan(shortest: number, other: number): string {
   const ratio = other / shortest;
-  if (other === shortest || ratio < 1 + EQUAL) return 'needs as long';
   if (!Number.isFinite(ratio)) return 'needs longer';
-  return ratio < 1.5 ? `needs ${Math.round(100 * (ratio - 1))} % longer` : `needs ${rounded(ratio)} times as long`;
+  return ratio < 1.5 ? `needs ${relativeGap(shortest, other)} longer` : `needs ${rounded(ratio)} times as long`;
 }

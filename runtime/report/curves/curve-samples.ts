@@ -113,7 +113,7 @@ function endsApart(seeds: readonly PlacedCurve[], others: readonly PlacedCurve[]
   );
 }
 
-const runsAt = (point: number, { repeatsOf, finished, nRepeats }: Results): readonly SummaryRecord[] =>
+export const runsAt = (point: number, { repeatsOf, finished, nRepeats }: Results): readonly SummaryRecord[] =>
   repeatsOf(point)
     .map((repeat) => finished[point * nRepeats + repeat])
     .filter((run) => run?.type === 'summary');
@@ -126,7 +126,7 @@ function lengthAt(point: number, results: Results): number {
 }
 
 /** The curve of `loss[lr: tuned]` belongs to the selected point, and takes its steps and times from there. */
-function drawnPoint(height: Expr | undefined, point: number, results: Results): number {
+export function drawnPoint(height: Expr | undefined, point: number, results: Results): number {
   const pointsRead = new Set<number>();
   if (height) createEstimator(results, { metricOf: () => 1, pointsRead }).centreOf(height, point);
   return pointsRead.size === 1 ? [...pointsRead][0] : point;

@@ -1,7 +1,7 @@
 /** The default chart of a collective or of a step of a workload: its time, or its bandwidth over the size. */
 import { isOperation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
-import type { ChartModel, SeriesChartModel } from '../../api/report.ts';
+import type { ChartModel, ReportColumn, SeriesChartModel } from '../../api/report.ts';
 import { namesIn } from '../../base/expr/walk.ts';
 import { type FinishedPoint, meanOf } from '../finished-points.ts';
 import type { Results } from '../results.ts';
@@ -29,12 +29,16 @@ export function collectiveCharts(
   results: Results,
   points: readonly FinishedPoint[],
 ): readonly ChartModel[] {
+  if (!mainAxis(experiment, results)) return againstBound(points[0]);
+  return chartOverAxes(collectiveMetric(experiment, results), experiment, results);
+}
+
+/** What the default chart draws, and the answer compares. */
+export function collectiveMetric(experiment: Experiment, results: Results): ReportColumn {
   const { run } = experiment;
   const x = mainAxis(experiment, results);
-  if (!x) return againstBound(points[0]);
-  const isOverSize = isOperation('allreduce', run) && namesIn(run.size).has(x.name) && x.unit === 'B';
-  const y = isOverSize ? { name: 'busBandwidth', unit: 'B/s' } : { name: 'time', unit: 's' };
-  return chartOverAxes(y, experiment, results);
+  const isOverSize = isOperation('allreduce', run) && x?.unit === 'B' && namesIn(run.size).has(x.name);
+  return isOverSize ? { name: 'busBandwidth', unit: 'B/s' } : { name: 'time', unit: 's' };
 }
 
 /** A single time is compared with the least that the network allows. */

@@ -3,9 +3,11 @@
  * of the batch, of the optimizer and of the loss, and the time of a step. Points that share the range of a source move
  * together, and all others independently.
  */
+
 import type { Expr } from '../../api/expr.ts';
 import type { Column } from '../../api/plan.ts';
-import type { Metrics, SummaryRecord } from '../../api/run.ts';
+import type { Direction, Metrics, SummaryRecord } from '../../api/run.ts';
+import { exprOfValue } from '../../base/expr/expr-of-value.ts';
 import { type Assessment, assess, worse } from '../assess.ts';
 import type { Results } from '../results.ts';
 
@@ -77,4 +79,24 @@ export function assessAtEnds(condition: Expr, point: number, results: Results, c
     worst = worse(worst, worse(low, high));
   }
   return worse(worst, withEnds(worstEnds));
+}
+
+/** Whether the claim that the first point is better than the other holds at all ends of their ranges. */
+export function isAheadAtEnds(
+  quantity: Expr,
+  better: Direction,
+  [first, other]: readonly [number, number],
+  results: Results,
+): boolean {
+  const { grid, columns, quantities } = results;
+  const left = quantities.resolve(quantity);
+  const axes = Object.fromEntries(grid.axes.map(({ name }) => [name, exprOfValue(grid.valueAt(other, name) ?? 0)]));
+  const claim: Expr = {
+    op: 'binary',
+    operator: better === 'lower' ? '<' : '>',
+    left,
+    right: { op: 'at', target: left, axes },
+  };
+  const assessment = assessAtEnds(claim, first, results, columns);
+  return assessment.known && assessment.holds;
 }

@@ -69,7 +69,7 @@ export function shownIn(chart: Chart, experiment: Experiment, records: readonly 
   return showsAllTrials(chart, experiment) ? all : best;
 }
 
-function showsAllTrials({ kind, args }: Chart, { axes, columns }: Experiment): boolean {
+export function showsAllTrials({ kind, args }: Chart, { axes, columns }: Experiment): boolean {
   if (args.trials?.is === 'value' && args.trials.value === 'all') return true;
   const searched = new Set(
     axes.filter((group) => group.searched).flatMap((group) => group.axes.map(({ name }) => name)),

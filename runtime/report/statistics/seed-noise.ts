@@ -26,9 +26,13 @@ export function createDifferences(results: Results, columns: readonly Column[]):
     const value = differenceIn(results.scopeAt(point));
     const interval = intervalByJackknife(seeds.map((repeat) => differenceIn(results.scopesWithout(repeat)(point))));
     if (!Number.isFinite(value) || !Number.isFinite(interval)) return undefined;
-    return { value, interval, nSeeds: seeds.length, isWithinNoise: interval > 0 && Math.abs(value) <= interval };
+    return { value, interval, nSeeds: seeds.length, isWithinNoise: isWithinNoise(value, interval) };
   };
 }
+
+/** The test of `significantly`, and of every verdict over seeds. */
+export const isWithinNoise = (difference: number, interval: number): boolean =>
+  interval > 0 && Math.abs(difference) <= interval;
 
 /** A side that reads an incomplete run is represented by the bound that its recorded values give. */
 const valueOrBound = (side: Expr, scope: Scope): number => {

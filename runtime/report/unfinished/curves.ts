@@ -44,5 +44,6 @@ export function marked(
       ? one
       : { ...one, name: [one.name, 'unfinished'].filter(Boolean).join(', ') },
   );
-  return { ...chart, title: `${chart.title} (unfinished)`.trim(), series, unfinished: 'some' };
+  const { sentences: _, ...drawn } = chart;
+  return { ...drawn, title: `${chart.title} (unfinished)`.trim(), series, unfinished: 'some' };
 }

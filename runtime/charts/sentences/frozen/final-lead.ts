@@ -1,10 +1,12 @@
 /** Says how far a series that wins at every x is ahead at the largest x. */
-import type { ChartSeries, SeriesChartModel } from '../../api/report.ts';
-import { andList } from '../../base/text/and-list.ts';
-import { formatQuantity, shownUnit } from '../../base/units/format.ts';
-import { groupLabel } from '../drawing/drawn-axes.ts';
-import type { Goal } from '../drawing/metric-goal.ts';
-import { leaders, type Named, quoted, ranked } from './ranking.ts';
+
+import type { ChartSeries, SeriesChartModel } from '../../../api/report.ts';
+import { andList } from '../../../base/text/and-list.ts';
+import { formatQuantity, shownUnit } from '../../../base/units/format.ts';
+import { groupLabel } from '../../drawing/drawn-axes.ts';
+import type { Goal } from '../../drawing/metric-goal.ts';
+import { quoted } from '../words.ts';
+import { leaders, type Named, ranked } from './ranking.ts';
 
 /** Sentences with more rivals are hard to read. */
 const MAX_RIVALS = 3;

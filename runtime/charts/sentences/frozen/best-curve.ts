@@ -1,16 +1,21 @@
 /** Compares the curves of trainings: which reaches a level first, or ends best. All numbers come from their runs. */
 
-import type { Note } from '../../api/note.ts';
-import type { Arrival, ChartModelAxis, ChartPoint, ChartSeries, SeedMean, SeriesChartModel } from '../../api/report.ts';
-import { answerNote } from '../../base/notes/note.ts';
-import { bestUnit, formatQuantity, shownUnit } from '../../base/units/format.ts';
-import { formatPosition } from '../../base/units/format-progress.ts';
-import type { Goal } from '../drawing/metric-goal.ts';
-import { areEqual, leaders, quoted, ranked, tieWords } from './ranking.ts';
-
-/** A level that runs reach: `a loss of 0.4`. */
-export const levelText = (metric: string, value: string): string =>
-  `${/^[aeio]/.test(metric) ? 'an' : 'a'} ${metric} of ${value}`;
+import type { Note } from '../../../api/note.ts';
+import type {
+  Arrival,
+  ChartModelAxis,
+  ChartPoint,
+  ChartSeries,
+  SeedMean,
+  SeriesChartModel,
+} from '../../../api/report.ts';
+import { answerNote } from '../../../base/notes/note.ts';
+import { roundedUp } from '../../../base/numbers/rounded-up.ts';
+import { bestUnit, formatQuantity, shownUnit } from '../../../base/units/format.ts';
+import { formatPosition } from '../../../base/units/format-progress.ts';
+import type { Goal } from '../../drawing/metric-goal.ts';
+import { levelText, quoted } from '../words.ts';
+import { areEqual, leaders, ranked, tieWords } from './ranking.ts';
 
 /** A mean as a point that can be ranked. */
 export const pointOfMean = ({ mean, ci95 = 0 }: SeedMean, x: ChartPoint['x'] = 0): ChartPoint => ({
@@ -57,13 +62,6 @@ function arrivalText({ mean, isBound }: Arrival, x: ChartModelAxis): string {
   const factor = bestUnit(mean, shownUnit(x))?.factor ?? 1;
   const isCount = x.unit === '' && mean >= 100;
   return `within ${formatPosition(isCount ? Math.ceil(mean) : factor * roundedUp(mean / factor), x)}`;
-}
-
-/** To three significant digits, so that the printed number is still a bound. */
-export function roundedUp(value: number): number {
-  const nearest = Number(value.toPrecision(3));
-  if (nearest >= value) return nearest;
-  return Number((nearest + 10 ** (Math.floor(Math.log10(Math.abs(value))) - 2)).toPrecision(3));
 }
 
 /** `sgd ends with the lowest loss, 0.008; adam has 0.02`. */

@@ -1,8 +1,7 @@
 /** Ranks the points that a sentence compares. Points are tied if their bands overlap, or without bands, within 1 %. */
-import type { ChartModelAxis, ChartPoint } from '../../api/report.ts';
-import { equalWithinRounding } from '../../base/numbers/rounding.ts';
-import type { Goal } from '../drawing/metric-goal.ts';
-import { unicodeText } from '../drawing/text-spans.ts';
+import type { ChartPoint } from '../../../api/report.ts';
+import { equalWithinRounding } from '../../../base/numbers/rounding.ts';
+import type { Goal } from '../../drawing/metric-goal.ts';
 
 export interface Named {
   readonly name: string;
@@ -39,11 +38,3 @@ export function leaders(all: readonly Named[], goal: Goal): readonly Named[] {
   const sorted = ranked(all, goal);
   return sorted.filter(({ point }) => areTied(point, sorted[0].point));
 }
-
-export const isDuration = ({ label, unit }: ChartModelAxis): boolean => unit === 's' && /time|clock/i.test(label);
-
-/** `is fastest`, `has the lowest loss`. */
-export const bestWords = (axis: ChartModelAxis, goal: Goal): string =>
-  goal === 'low' && isDuration(axis) ? 'is fastest' : `has the ${goal}est ${axis.label}`;
-
-export const quoted = (name: string): string => `\`${unicodeText(name)}\``;

@@ -1,0 +1,89 @@
+/** The comparison in a report: who competes, under which conditions, by which criterion, and with which verdict. */
+import type { ChartModelAxis } from './report.ts';
+import type { AxisValue, Direction } from './run.ts';
+
+/** The role of a `vary` or `search` line follows from the parts of the operation that read it. */
+export const AXIS_ROLES = ['tuned', 'method', 'system', 'setting', 'condition'] as const;
+export type AxisRole = (typeof AXIS_ROLES)[number];
+
+/**
+ * - `value`: any quantity of a point.
+ * - `final`: a quantity at the last step of a training.
+ * - `total`: the time, or another cost, of a whole training.
+ * - `target`: the cost until the condition of `until` holds.
+ * - `arrival`: the cost until a curve has a level that all candidates reach.
+ */
+export const CRITERION_FORMS = ['value', 'final', 'total', 'target', 'arrival'] as const;
+
+export type Quantity = Pick<ChartModelAxis, 'label' | 'unit' | 'shownAs'>;
+
+export interface Criterion {
+  readonly form: (typeof CRITERION_FORMS)[number];
+  readonly quantity: Quantity;
+  readonly better: Direction;
+  /** For `target` and `arrival`: the quantity that has to reach a level. */
+  readonly levelOf?: Quantity;
+}
+
+export const VERDICTS = ['better', 'unclear', 'tied'] as const;
+export type Verdict = (typeof VERDICTS)[number];
+
+/**
+ * Why a candidate cannot win: some or all of its seeds missed the target, one diverged, it made less than half of the best
+ * improvement, or its plan does not fit in memory.
+ */
+export const SHORTFALLS = ['partial', 'missed', 'stalled', 'unfit', 'diverged'] as const;
+export type Shortfall = (typeof SHORTFALLS)[number];
+
+/** Why a verdict on random results is untested: there is one seed, or a statistic without an interval, such as a median. */
+export const CAVEATS = ['one-seed', 'statistic', 'tuned-on-one-seed'] as const;
+export type Caveat = (typeof CAVEATS)[number];
+
+/** How the first candidate of a ranking compares with another one. */
+export interface Lead {
+  readonly verdict: Verdict;
+  /** The first value minus the other; absent if one of them is missing. */
+  readonly difference?: number;
+  /** Half the width of its 95 % confidence interval over paired seeds. */
+  readonly interval?: number;
+}
+
+export interface RankedCandidate {
+  readonly name: string;
+  readonly axes: Readonly<Record<string, AxisValue>>;
+  /** The mean over the seeds. A miss enters with its cost, as a lower bound. */
+  readonly value: number | null;
+  /** For an arrival between two stored samples: the earlier one. `value` is the later one. */
+  readonly earliest?: number;
+  readonly shortfall?: Shortfall;
+  /** Absent for the first candidate. */
+  readonly lead?: Lead;
+}
+
+export interface ConditionRanking {
+  /** The values of the axes that do not compete. */
+  readonly at: Readonly<Record<string, AxisValue>>;
+  readonly level?: number;
+  /** The name of the candidate that is better than each other one. */
+  readonly winner?: string;
+  /** The first candidate and those that it does not beat; 0 if each has a shortfall. */
+  readonly nLeaders: number;
+  readonly nCandidates: number;
+  /** Leaders first. A long ranking has only its beginning. */
+  readonly ranking: readonly RankedCandidate[];
+}
+
+export interface CriterionRankings extends Criterion {
+  readonly caveat?: Caveat;
+  readonly nConditions: number;
+  /** In the order of the grid. A long list has only its beginning. */
+  readonly conditions: readonly ConditionRanking[];
+}
+
+export interface ReportComparison {
+  readonly roles: Readonly<Record<string, AxisRole>>;
+  /** The axes that compete. If there are none, one ranking orders all points, and it has no winner. */
+  readonly candidates: readonly string[];
+  /** The first one decides. The others, such as the final loss beside the time, may have other winners. */
+  readonly criteria: readonly CriterionRankings[];
+}

@@ -1,0 +1,46 @@
+/** The stored form of the comparison of a report. Fields are in the order in which they are written. */
+import * as v from 'valibot';
+import { AXIS_ROLES, CAVEATS, CRITERION_FORMS, SHORTFALLS, VERDICTS } from '../../api/comparison.ts';
+import { DIRECTIONS } from '../../api/run.ts';
+import { columnSchema } from './chart-schema.ts';
+import { valuesByName } from './values-by-name.ts';
+
+const optionalNumber = v.exactOptional(v.number());
+const axisValues = valuesByName(v.union([v.number(), v.string(), v.boolean()]));
+const quantity = v.object({ label: v.string(), unit: v.string(), shownAs: columnSchema.entries.shownAs });
+
+const candidate = v.object({
+  name: v.string(),
+  axes: axisValues,
+  value: v.nullable(v.number()),
+  earliest: optionalNumber,
+  shortfall: v.exactOptional(v.picklist(SHORTFALLS)),
+  lead: v.exactOptional(
+    v.object({ verdict: v.picklist(VERDICTS), difference: optionalNumber, interval: optionalNumber }),
+  ),
+});
+
+const condition = v.object({
+  at: axisValues,
+  level: optionalNumber,
+  winner: v.exactOptional(v.string()),
+  nLeaders: v.number(),
+  nCandidates: v.number(),
+  ranking: v.array(candidate),
+});
+
+const criterion = v.object({
+  form: v.picklist(CRITERION_FORMS),
+  quantity,
+  better: v.picklist(DIRECTIONS),
+  levelOf: v.exactOptional(quantity),
+  caveat: v.exactOptional(v.picklist(CAVEATS)),
+  nConditions: v.number(),
+  conditions: v.array(condition),
+});
+
+export const comparisonSchema = v.object({
+  roles: valuesByName(v.picklist(AXIS_ROLES)),
+  candidates: v.array(v.string()),
+  criteria: v.array(criterion),
+});

@@ -1,0 +1,24 @@
+/** Ranks the drawn series at each value of the x axis. */
+import type { Note } from '../../../api/note.ts';
+import type { ChartModelAxis, ChartSeries } from '../../../api/report.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import type { Goal } from '../../drawing/metric-goal.ts';
+import { describeWins } from '../wins.ts';
+import { leaders } from './ranking.ts';
+
+export function bestSeries(
+  series: readonly ChartSeries[],
+  x: ChartModelAxis,
+  goal: Goal,
+  words: string,
+  plural?: string,
+): Note | undefined {
+  const named = series.flatMap(({ name, points }) => points.map((point) => ({ name, point })));
+  const contests = [...groupBy(named, ({ point }) => point.x)].map(([place, points]) => ({
+    x: place,
+    leaders: leaders(points, goal).map(({ name }) => name),
+    hasRivals: points.some(({ name }) => name !== points[0].name),
+  }));
+  const names = series.map(({ name }) => name);
+  return describeWins(contests, names, x, words, plural);
+}

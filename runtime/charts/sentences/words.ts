@@ -1,0 +1,16 @@
+/** Phrases that all sentences about rankings share. */
+import type { Quantity } from '../../api/comparison.ts';
+import type { Goal } from '../drawing/metric-goal.ts';
+import { unicodeText } from '../drawing/text-spans.ts';
+
+export const isDuration = ({ label, unit }: Quantity): boolean => unit === 's' && /time|clock/i.test(label);
+
+/** `is fastest`, `has the lowest loss`. */
+export const bestWords = (axis: Quantity, goal: Goal): string =>
+  goal === 'low' && isDuration(axis) ? 'is fastest' : `has the ${goal}est ${axis.label}`;
+
+export const quoted = (name: string): string => `\`${unicodeText(name)}\``;
+
+/** A level that runs reach: `a loss of 0.4`. */
+export const levelText = (metric: string, value: string): string =>
+  `${/^[aeio]/.test(metric) ? 'an' : 'a'} ${metric} of ${value}`;

@@ -1,0 +1,130 @@
+/** The field of a comparison: the points that meet under each condition, and their names. */
+import type { Quantity } from '../../api/comparison.ts';
+import { chartPlace } from '../../charts/build/series.ts';
+import { valueHeadings } from '../../charts/drawing/short-labels.ts';
+import { namingAxes } from '../finished-points.ts';
+import { axisValueAt, type Results } from '../results.ts';
+import type { Rivals } from './rivals.ts';
+
+export interface Field extends Rivals {
+  /** The points under each condition. Without candidates, one group has all points. */
+  readonly groups: readonly (readonly number[])[];
+  /** The plural of what is ranked: `points`. */
+  readonly noun: string;
+  /** A candidate has the same name under all conditions. */
+  nameOf(point: number): string;
+  /** Absent for a single group. */
+  readonly layout?: Layout;
+}
+
+/** Sentences go along one axis of the conditions. Further axes divide them into sections. */
+export interface Layout {
+  readonly along: Quantity;
+  readonly sectionAxes: readonly string[];
+  positionOf(point: number): number | string;
+  sectionOf(point: number): string;
+}
+
+/** `x` is the axis of a chart. */
+export function createField(results: Results, rivals: Rivals, x?: string): Field {
+  const { grid } = results;
+  const { candidates, conditions } = rivals;
+  const hasRivals = candidates.length > 0;
+  const conditionOf = grid.keyBy(hasRivals ? conditions : []);
+  const groups = new Map<number, number[]>();
+  for (const point of distinctPoints(results, [...candidates, ...conditions])) {
+    const key = conditionOf(point);
+    const group = groups.get(key);
+    if (group) group.push(point);
+    else groups.set(key, [point]);
+  }
+  return {
+    ...rivals,
+    groups: [...groups.values()],
+    noun: groups.size > 1 ? 'candidates' : 'points',
+    nameOf: createNames(results, hasRivals ? candidates : conditions),
+    ...(groups.size > 1 && { layout: layoutOf(results, conditions, x) }),
+  };
+}
+
+/** The first point with each combination of these axes. */
+function distinctPoints({ grid }: Results, axes: readonly string[]): readonly number[] {
+  const keyOf = grid.keyBy(axes);
+  const isSeen = new Uint8Array(grid.nPoints);
+  const points: number[] = [];
+  for (let point = 0; point < grid.nPoints; point++) {
+    const key = keyOf(point);
+    if (!isSeen[key]) points.push(point);
+    isSeen[key] = 1;
+  }
+  return points;
+}
+
+/** A text that names each row of a coupled line stands for its other axes. */
+function shownAxes(results: Results, axes: readonly string[]): readonly string[] {
+  const { grid } = results;
+  const naming = namingAxes(results);
+  return axes.filter(
+    (axis) => naming.has(axis) || !grid.companions(axis).some((other) => naming.has(other) && axes.includes(other)),
+  );
+}
+
+/** Each axis is shortened by itself, so that a name does not depend on which other points are mentioned. */
+function createNames(results: Results, axes: readonly string[]): (point: number) => string {
+  const { grid } = results;
+  const shown = shownAxes(results, axes);
+  const varied = grid.axes.filter(({ name }) => grid.valuesOf(name).length > 1);
+  const parts = varied
+    .filter(({ name }) => shown.includes(name))
+    .map((axis): ((point: number) => string) => {
+      const { name, unit } = axis;
+      const placeAt = (point: number): number | string => chartPlace(axisValueAt(grid, point, name)) ?? '';
+      if (typeof grid.valueAt(0, name) === 'number') {
+        const isClear = unit !== '' && !varied.some((other) => other !== axis && other.unit === unit);
+        return (point) => {
+          // A searched setting that a trial does not use is NaN.
+          if (Number.isNaN(grid.valueAt(point, name))) return '';
+          return results.describePoint(point, new Set([name])).slice(isClear ? `${name} = `.length : 0);
+        };
+      }
+      const places = distinctPoints(results, [name]).map(placeAt);
+      const headings = valueHeadings({ label: name, unit }, places);
+      const labels = new Map(places.map((place, i) => [place, headings[i]]));
+      return (point) => labels.get(placeAt(point)) ?? '';
+    });
+  const keyOf = grid.keyBy(axes);
+  const names = new Map<number, string>();
+  return (point) => {
+    const key = keyOf(point);
+    const name = names.get(key) ?? parts.flatMap((part) => part(point) || []).join(', ');
+    names.set(key, name);
+    return name;
+  };
+}
+
+function layoutOf(results: Results, conditions: readonly string[], x: string | undefined): Layout {
+  const { grid } = results;
+  const shown = shownAxes(results, conditions);
+  const isNumeric = (axis: string): boolean => typeof grid.valueAt(0, axis) === 'number';
+  const [{ name, unit, shownAs }] = grid.axes
+    .filter(
+      (axis) =>
+        shown.includes(axis.name) || (isNumeric(axis.name) && conditions.includes(axis.name) && axis.name === x),
+    )
+    .toSorted(
+      ({ name: a }, { name: b }) =>
+        Number(isNumeric(b)) - Number(isNumeric(a)) ||
+        grid.valuesOf(b).length - grid.valuesOf(a).length ||
+        (a < b ? -1 : 1),
+    );
+  const nPositions = grid.valuesOf(name).length;
+  const follows = (axis: string): boolean =>
+    grid.companions(name).includes(axis) && distinctPoints(results, [name, axis]).length === nPositions;
+  const sectionAxes = shown.filter((axis) => axis !== name && !follows(axis));
+  return {
+    along: { label: name, unit, ...(shownAs && { shownAs }) },
+    sectionAxes,
+    positionOf: (point) => chartPlace(axisValueAt(grid, point, name)) ?? '',
+    sectionOf: createNames(results, sectionAxes),
+  };
+}

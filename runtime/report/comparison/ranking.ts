@@ -1,0 +1,67 @@
+/** Orders the candidates under one condition, and finds those that the first one does not beat. */
+import { type Lead, SHORTFALLS } from '../../api/comparison.ts';
+import type { Direction } from '../../api/run.ts';
+import { compareWithinRounding } from '../../base/numbers/rounding.ts';
+import { compareScores, type Score } from './verdict.ts';
+
+export interface Entry {
+  readonly point: number;
+  readonly score: Score;
+}
+
+export interface Ranking {
+  /** The leaders, then the others with a value, then those with a shortfall; each part best first. */
+  readonly entries: readonly Entry[];
+  /** 0 if every candidate has a shortfall. */
+  readonly nLeaders: number;
+  /** For a target or an arrival: what the candidates have to reach. */
+  readonly level?: number;
+}
+
+export type Compare = (first: Entry, other: Entry) => Lead;
+
+/** `isDecided` can withdraw a lead that lies within the error of a model. */
+export const comparing =
+  (better: Direction, isDecided?: (first: number, other: number) => boolean): Compare =>
+  (first, other) => {
+    const lead = compareScores(first.score, other.score, better);
+    const isOpen =
+      lead.verdict === 'better' && !other.score.shortfall && isDecided?.(first.point, other.point) === false;
+    return isOpen ? { ...lead, verdict: 'unclear' } : lead;
+  };
+
+export function rank(given: readonly Entry[], better: Direction, compare = comparing(better)): Ranking {
+  const sign = better === 'lower' ? 1 : -1;
+  const sorted = given.toSorted(
+    ({ score: a }, { score: b }) =>
+      classOf(a) - classOf(b) ||
+      (b.nReached ?? 0) - (a.nReached ?? 0) ||
+      sign * compareWithinRounding(a.value, b.value) ||
+      bySeeds(a, b),
+  );
+  const [first] = sorted;
+  if (!first || first.score.shortfall) return { entries: sorted, nLeaders: 0 };
+  const leaders: Entry[] = [];
+  const beaten: Entry[] = [];
+  for (const entry of sorted)
+    (entry !== first && compare(first, entry).verdict === 'better' ? beaten : leaders).push(entry);
+  return { entries: leaders.concat(beaten), nLeaders: leaders.length };
+}
+
+const classOf = ({ shortfall }: Score): number => (shortfall ? SHORTFALLS.indexOf(shortfall) : -1);
+
+/** Equal means can have different verdicts against a third candidate, so the order of the file must not choose among them. */
+function bySeeds(a: Score, b: Score): number {
+  const settled = (a.crossing?.settled.value ?? 0) - (b.crossing?.settled.value ?? 0);
+  return (
+    settled || (a.samples?.map((value, i) => compareWithinRounding(value, b.samples?.[i] ?? value)).find(Boolean) ?? 0)
+  );
+}
+
+export const leadersOf = ({ entries, nLeaders }: Ranking): readonly Entry[] => entries.slice(0, nLeaders);
+
+/** A candidate wins nothing where it is alone. */
+export const winnerOf = ({ entries, nLeaders }: Ranking): Entry | undefined =>
+  nLeaders === 1 && entries.length > 1 ? entries[0] : undefined;
+
+export const isComplete = ({ score }: Entry): boolean => !score.shortfall;

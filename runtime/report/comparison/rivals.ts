@@ -1,0 +1,100 @@
+/** Decides which axes compete, and within the values of which axes they are ranked. */
+
+import type { AxisRole } from '../../api/comparison.ts';
+import type { Expr } from '../../api/expr.ts';
+import { isOperation } from '../../api/operations.ts';
+import { countCombinations } from '../chart-groups.ts';
+import { engineAxes } from '../engines/engine-axes.ts';
+import { freeAxes } from '../free-axes.ts';
+import { type AxisUse, changesWork, type Line } from './roles.ts';
+import type { Study } from './study.ts';
+
+export interface Rivals {
+  /** Empty if there are only conditions. */
+  readonly candidates: readonly string[];
+  readonly conditions: readonly string[];
+  /** Whether the conditions differ in their task, so that they have no common level. */
+  readonly haveOwnTasks: boolean;
+}
+
+/** The axes that a written chart names. */
+export interface ChartAxes {
+  /** The `series`, or the rows of a table. */
+  readonly series?: string;
+  readonly x?: string;
+  /** Facets, and the columns and groups of a table. */
+  readonly apart?: readonly string[];
+  /** Further axes that compete together with the series. */
+  readonly joined?: readonly string[];
+}
+
+const COMPETING: readonly AxisRole[] = ['method', 'system', 'setting', 'tuned'];
+
+/** Only the axes on which `quantity` depends take part. */
+export function rivalsOf(study: Study, quantity: Expr, chart: ChartAxes = {}): Rivals {
+  const { grid, columns } = study.results;
+  const free = freeAxes(quantity, grid, columns);
+  const lines = study.lines.map((line) => ({
+    ...line,
+    axes: line.axes.filter(({ name }) => free.has(name) && grid.valuesOf(name).length > 1),
+  }));
+  const all = lines.flatMap(({ axes }) => axes);
+  const isTask = (axis: AxisUse): boolean => changesWork(axis) || isBudget(axis, lines);
+  const haveOwnTasks = all.some(isTask);
+  const count = (axes: readonly AxisUse[]): number => countCombinations(grid, namesOf(axes));
+  const byRole = COMPETING.map((role) => lines.flatMap((line) => (line.role === role ? line.axes : [])));
+  // Whoever plans a training also chooses its cluster.
+  const ofPlans = isOperation('pretrain', study.experiment.run) ? [all] : [];
+  // Engines model the same system, so none of them wins.
+  const apart = [...(chart.apart ?? []), ...engineAxes(study.experiment, study.results)];
+
+  for (const proposal of [...proposalsOf(chart, lines, isTask), ...byRole, ...ofPlans]) {
+    const competing = proposal.filter((axis) => !isTask(axis) && !apart.includes(axis.name));
+    if (competing.length === 0) continue;
+    const conditions = all.filter((axis) => !competing.includes(axis));
+    const coupled = competing.filter(({ name }) =>
+      conditions.some((other) => grid.companions(name).includes(other.name)),
+    );
+    // A candidate keeps its identity across the rows of a coupled line, so axes that only follow the condition are left out.
+    let candidates = competing;
+    for (const axis of coupled.toSorted((a, b) => count([b]) - count([a]))) {
+      const others = candidates.filter((one) => one !== axis);
+      if (count([...conditions, ...others]) === count(all)) candidates = others;
+    }
+    if (candidates.length > 0)
+      return { candidates: namesOf(candidates), conditions: namesOf(conditions), haveOwnTasks };
+  }
+  return { candidates: [], conditions: namesOf(all), haveOwnTasks };
+}
+
+const namesOf = (axes: readonly AxisUse[]): readonly string[] => axes.map(({ name }) => name);
+
+/** Steps that vary together with a method or a setting belong to it. */
+function isBudget(axis: AxisUse, lines: readonly Line[]): boolean {
+  const parts = lines.find(({ axes }) => axes.includes(axis))?.axes.flatMap((one) => [...one.parts]) ?? [];
+  return parts.length > 0 && parts.every((part) => part === 'budget');
+}
+
+/** The axes that a chart wants to rank, in order of preference. Without a series, the roles decide. */
+function proposalsOf(
+  { series, x, joined = [] }: ChartAxes,
+  lines: readonly Line[],
+  isTask: (axis: AxisUse) => boolean,
+): readonly (readonly AxisUse[])[] {
+  const all = lines.flatMap(({ axes }) => axes);
+  const lineOf = (name: string | undefined) => lines.find(({ axes }) => axes.some((axis) => axis.name === name));
+  const ofSeries = lineOf(series);
+  const ofX = lineOf(x);
+  if (!ofSeries) return [];
+  const alongX = ofX ? [ofX.axes] : [];
+  if (all.some((axis) => axis.name === series && isTask(axis))) return alongX;
+  // With methods on the x axis and a series for each number of workers, the methods compete.
+  if (ofX?.role === 'method' && !ofSeries.axes.some(({ isNamed }) => isNamed)) return alongX;
+  const methods = ofSeries.role === 'method' ? lines.filter((line) => line.role === 'method' && line !== ofX) : [];
+  const whole = all.filter(
+    (axis) => joined.includes(axis.name) || [ofSeries, ...methods].some(({ axes }) => axes.includes(axis)),
+  );
+  const isPosition = ({ name, isNamed, parts }: AxisUse): boolean =>
+    name === x && name !== series && !(isNamed && parts.has('method'));
+  return [whole.filter((axis) => !isPosition(axis)), whole, ...alongX];
+}

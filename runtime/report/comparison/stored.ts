@@ -1,0 +1,63 @@
+/** Writes a comparison as the plain data of a report. */
+import type { ConditionRanking, CriterionRankings, RankedCandidate, ReportComparison } from '../../api/comparison.ts';
+import type { AxisValue } from '../../api/run.ts';
+import { axisValueAt } from '../results.ts';
+import type { Comparison, Standings } from './compare.ts';
+import { type Entry, type Ranking, winnerOf } from './ranking.ts';
+import type { Study } from './study.ts';
+
+/** The rows of a report have all values, so large sweeps store only the beginning of their rankings. */
+const MAX_CANDIDATES = 16;
+const MAX_CONDITIONS = 32;
+
+export function storedComparison({ main, others }: Comparison, study: Study): ReportComparison | undefined {
+  if (study.results.grid.nPoints === 1) return undefined;
+  return {
+    roles: Object.fromEntries(study.lines.flatMap(({ role, axes }) => axes.map(({ name }) => [name, role]))),
+    candidates: main.field.candidates,
+    criteria: [main, ...others].map((standings) => storedStandings(standings, study)),
+  };
+}
+
+function storedStandings(
+  { criterion, caveat, field, rankings, compare }: Standings,
+  { results }: Study,
+): CriterionRankings {
+  const hasRivals = field.candidates.length > 0;
+  const valuesAt = (point: number, axes: readonly string[]): Record<string, AxisValue> =>
+    Object.fromEntries(
+      axes.map((axis) => [axis, axisValueAt(results.grid, point, axis)]).filter(([, value]) => !Number.isNaN(value)),
+    );
+
+  function candidateOf(entry: Entry, first: Entry): RankedCandidate {
+    const { value, shortfall, crossing } = entry.score;
+    return {
+      name: field.nameOf(entry.point),
+      axes: valuesAt(entry.point, hasRivals ? field.candidates : field.conditions),
+      value: Number.isFinite(value) ? value : null,
+      ...(crossing && crossing.earliest.value < value && { earliest: crossing.earliest.value }),
+      ...(shortfall && { shortfall }),
+      ...(entry !== first && { lead: compare(first, entry) }),
+    };
+  }
+
+  function conditionOf(ranking: Ranking, index: number): ConditionRanking {
+    const { entries, nLeaders, level } = ranking;
+    const winner = hasRivals && winnerOf(ranking);
+    return {
+      at: valuesAt(field.groups[index][0], hasRivals ? field.conditions : []),
+      ...(level !== undefined && { level }),
+      ...(winner && { winner: field.nameOf(winner.point) }),
+      nLeaders,
+      nCandidates: entries.length,
+      ranking: entries.slice(0, MAX_CANDIDATES).map((entry) => candidateOf(entry, entries[0])),
+    };
+  }
+
+  return {
+    ...criterion,
+    ...(caveat && { caveat }),
+    nConditions: rankings.length,
+    conditions: rankings.slice(0, MAX_CONDITIONS).map(conditionOf),
+  };
+}

@@ -1,0 +1,37 @@
+/** The results that a comparison reads, with the roles of their axes. */
+
+import type { Quantity } from '../../api/comparison.ts';
+import type { Experiment, Figure } from '../../api/plan.ts';
+import type { Results } from '../results.ts';
+import { shownAsOf } from '../shown-units.ts';
+import { RAW } from '../statistics/quantities.ts';
+import { takenNames } from '../visible-metrics.ts';
+import { type Line, linesOf } from './roles.ts';
+
+export interface Study {
+  /** For a search or a tuned grid, this can be a view of its best trials. */
+  readonly experiment: Experiment;
+  readonly results: Results;
+  /** The experiment as it is written. */
+  readonly planned: Experiment;
+  readonly lines: readonly Line[];
+}
+
+export function createStudy(experiment: Experiment, results: Results, planned = experiment): Study {
+  return { experiment, results, planned, lines: linesOf(planned) };
+}
+
+/** It reads the metric even if an axis or a column has taken its name. */
+export function metricFigure(label: string, experiment: Experiment): Figure {
+  const name = takenNames(experiment).has(label) ? RAW + label : label;
+  return {
+    expr: { op: 'name', name },
+    label,
+    unit: experiment.metrics.find((metric) => metric.name === label)?.unit ?? '',
+  };
+}
+
+export function quantityOf({ label, unit }: Figure, experiment: Experiment): Quantity {
+  const shownAs = shownAsOf(label, experiment);
+  return { label, unit, ...(shownAs && { shownAs }) };
+}
