@@ -1,15 +1,16 @@
 /** Places stored runs in one sweep, whose axes are the settings in which they differ, and finds the run of a point. */
-import type { Cell, ExperimentReport, ReportColumn } from '../../runtime/api/report.ts';
+
+import type { Cell, ReportColumn } from '../../runtime/api/report.ts';
 import type { AxisValue } from '../../runtime/api/run.ts';
 import type { RunRow } from '../../runtime/host/runs/run-rows.ts';
 import { type SettingColumn, settingColumns, settingsLabel } from '../../runtime/host/runs/settings/setting-columns.ts';
+import type { StoredRun } from '../../runtime/report/comparison/stored-runs/stored-run.ts';
 import type { RunLooks } from './run-looks.ts';
 
-export interface ComparedRun {
+export interface ComparedRun extends StoredRun {
   readonly id: string;
   /** Its entry in legends; unique among the compared runs. */
   readonly name: string;
-  readonly report: ExperimentReport;
   /** See `RunLooks`. */
   readonly look: number;
   /** The axes that the comparison adds, with the values of this run. They are the same axes for all runs. */
@@ -18,9 +19,8 @@ export interface ComparedRun {
 
 type Place = Readonly<Record<string, Cell>>;
 
-interface ReportedRow {
+interface ReportedRow extends Pick<StoredRun, 'report' | 'curves'> {
   readonly row: RunRow;
-  readonly report: ExperimentReport;
 }
 
 /** The value of an axis that a run does not have. */
@@ -35,10 +35,18 @@ export function comparedRuns(runs: readonly ReportedRow[], looks: RunLooks = {})
   const isUnique = (label: string): boolean => label !== '' && labels.indexOf(label) === labels.lastIndexOf(label);
   const names = labels.map((label, i) => (isUnique(label) ? label : `${label} run ${runs[i].row.id}`.trim()));
   const axes = columns.filter(({ path }) => !SEED_SETTINGS.includes(path)).map((column) => axisOf(column, runs));
-  const compared = runs.map(({ row, report }, i) => ({
+  const changes = columns
+    .filter(({ path }) => !SEED_SETTINGS.includes(path))
+    .map(({ path }) => ({
+      path,
+      isNamed: runs.some(({ row }) => path in row.settings && !row.settings[path].numbers?.length),
+    }));
+  const compared = runs.map(({ row, report, curves }, i) => ({
     id: row.id,
     name: names[i],
     report,
+    curves,
+    changes,
     look: looks[row.id] ?? i,
     place: axes.map(({ values, ...axis }) => ({ ...axis, value: values[i] })),
   }));

@@ -5,6 +5,7 @@ import { MOST_PATTERNS } from '../../runtime/charts/drawing/series-looks.ts';
 import type { ComparedRun } from './compared-runs.ts';
 import { isStack, joinStacks } from './join-stacks.ts';
 import { freeLook } from './run-looks.ts';
+import { sentencesOfColumn } from './runs-answer.ts';
 
 /** The chart with the index `place` in the report of a run. */
 export interface ChartOfRun {
@@ -75,6 +76,12 @@ export function joinCharts(group: readonly ChartOfRun[]): ChartModel {
     ...(caption && { caption }),
     ...(incomplete && { incomplete }),
     ...(models.some(({ unfinished }) => unfinished) && { unfinished: 'some' }),
+    sentences: isDefault
+      ? []
+      : sentencesOfColumn(
+          group.map(({ run }) => run),
+          models[0].y.label,
+        ),
   };
 }
 

@@ -1,9 +1,11 @@
 /** Joins the reports of compared runs into one table and common charts. */
+
 import type { Cell, ChartModel, ExperimentReport, ReportColumn } from '../../runtime/api/report.ts';
 import { ABSENT, type ComparedRun, inSweep } from './compared-runs.ts';
 import { chartGroups, joinCharts } from './join-charts.ts';
 import { isStack } from './join-stacks.ts';
-import { bestRun, summaryChart } from './rank-runs.ts';
+import { summaryChart } from './rank-runs.ts';
+import { answerOfRuns } from './runs-answer.ts';
 
 export function joinReports(runs: readonly ComparedRun[]): ExperimentReport {
   const reports = runs.map(({ report }) => report);
@@ -32,7 +34,7 @@ export function joinReports(runs: readonly ComparedRun[]): ExperimentReport {
   const seeds = new Set(reports.map(({ progress }) => progress.seeds));
   return {
     experiment: reports[0].experiment,
-    answer: bestRun(runs),
+    answer: answerOfRuns(runs),
     title: `${runs.length} runs of ${[...new Set(reports.map(({ experiment }) => experiment))].join(', ')}`,
     axes,
     metrics,

@@ -27,7 +27,7 @@ export async function loadComparison(
   const reported = [];
   for (const row of rows) {
     const text = row.state === 'damaged' ? undefined : await history.readRecords(row.id);
-    if (text) reported.push({ row, report: (await platform.readStored(text, row.file))[0].report });
+    if (text) reported.push({ row, ...(await platform.readStored(text, row.file))[0] });
   }
   if (reported.length === 0) return undefined;
   const looks = assignLooks(workspaceState.get<RunLooks>(LOOKS_KEY, {}), rows, all);

@@ -1,19 +1,17 @@
 /**
- * Ranks compared runs by a metric, as a sentence and as a chart. Runs are only ranked if each has one point, because the
+ * Ranks compared runs by a metric in a chart. Runs are only ranked if each has one point, because the
  * points of two sweeps may have different tasks.
  */
-import type { Answer, ColumnStatistics, ReportColumn, SeriesChartModel } from '../../runtime/api/report.ts';
+
+import type { ColumnStatistics, ReportColumn, SeriesChartModel } from '../../runtime/api/report.ts';
 import type { Direction } from '../../runtime/api/run.ts';
-import { composeAnswer } from '../../runtime/base/notes/answer.ts';
-import { answerNote, warningNote } from '../../runtime/base/notes/note.ts';
 import { extent } from '../../runtime/base/numbers/extent.ts';
-import { equalWithinRounding } from '../../runtime/base/numbers/rounding.ts';
-import { formatQuantity, shownUnit } from '../../runtime/base/units/format.ts';
 import { byX, scaleFor } from '../../runtime/charts/build/series.ts';
 import { pointsOfReport } from '../../runtime/charts/tables/seed-means.ts';
-import { mainMetric } from '../../runtime/host/runs/run-summary.ts';
 import { rangeOfMetric, withLimitedBand } from '../../runtime/report/band-limits.ts';
+import { hasOnePoint } from '../../runtime/report/comparison/stored-runs/single-points.ts';
 import type { ComparedRun } from './compared-runs.ts';
+import { commonMetric, sentencesOfColumn } from './runs-answer.ts';
 
 type Runs = readonly ComparedRun[];
 
@@ -27,15 +25,6 @@ interface Ranking {
 /** The names of more runs, or longer names, do not fit below vertical bars in a narrow panel. */
 const VERTICAL_BARS = { count: 4, nameLength: 32 } as const;
 
-const hasOnePoint = ({ report: { progress, searches } }: ComparedRun): boolean =>
-  !searches && progress.total === (progress.seeds ?? 1);
-
-/** The main metric, if it is the same for all complete runs. */
-function commonMetric(runs: Runs): string | undefined {
-  const names = runs.flatMap(({ report }) => mainMetric(report)?.name ?? []);
-  return names.every((name) => name === names[0]) ? names[0] : undefined;
-}
-
 function rankingOf(runs: Runs, name = commonMetric(runs)): Ranking | undefined {
   const [metric, ...others] = runs.flatMap(({ report }) => report.metrics.filter((one) => one.name === name));
   if (!metric || others.some(({ unit }) => unit !== metric.unit) || !runs.every(hasOnePoint)) return undefined;
@@ -46,23 +35,6 @@ function rankingOf(runs: Runs, name = commonMetric(runs)): Ranking | undefined {
     return found && Number.isFinite(found.mean) ? { ...found, run } : [];
   });
   return { metric, better, ranked: ranked.sort((a, b) => (better === 'higher' ? b.mean - a.mean : a.mean - b.mean)) };
-}
-
-export function bestRun(runs: Runs): Answer | undefined {
-  const ranking = rankingOf(runs);
-  if (!ranking || ranking.ranked.length < 2) return undefined;
-  const { metric, better, ranked } = ranking;
-  const value = ranked[0].mean;
-  const best = ranked.filter(({ mean }) => equalWithinRounding(mean, value)).map(({ run }) => `\`${run.name}\``);
-  const quantity = `${runs.some(({ report }) => report.progress.seeds) ? 'mean ' : ''}\`${metric.name}\``;
-  const owners = best.length === runs.length ? 'all runs' : best.join(' and ');
-  const text = `The ${better === 'higher' ? 'highest' : 'lowest'} ${quantity} is ${formatQuantity(value, shownUnit(metric))}, for ${owners}.`;
-  const nLeftOut = runs.length - ranked.length;
-  const leftOut = `${nLeftOut} of ${runs.length} runs ${nLeftOut === 1 ? 'is' : 'are'} incomplete.`;
-  return composeAnswer([
-    answerNote('comparison/best', text, { quantity: metric.name, value }),
-    nLeftOut > 0 && warningNote('comparison/incomplete', leftOut, { count: nLeftOut }),
-  ]);
 }
 
 /** A line if the runs differ in one number and nothing else, and otherwise bars, best first. By default it shows the main metric. */
@@ -102,6 +74,7 @@ export function summaryChart(runs: Runs, metricName?: string): SeriesChartModel 
     ...(hasBounds && { hasBounds }),
     ...(isHorizontal && { isStacked: true }),
     isDefault: true,
+    sentences: sentencesOfColumn(runs, name),
   };
 }
 

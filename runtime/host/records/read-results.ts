@@ -3,11 +3,14 @@
  * again. Reports (`--format json`) are returned as they are. Records of version 0.1.0 have no experiment; without its
  * file they have no columns, claims and charts.
  */
+
 import type { PlannedFile } from '../../api/plan.ts';
 import type { ExperimentReport } from '../../api/report.ts';
 import type { HeaderRecord, RealRun, RunRecord } from '../../api/run.ts';
 import { decodeRecords, RecordError } from '../../base/records/decode.ts';
 import { readReport } from '../../base/records/report-schema.ts';
+import type { RunCurve } from '../../report/comparison/arrivals.ts';
+import { curvesOfRun } from '../../report/comparison/stored-runs/curves-of-run.ts';
 import { createReport } from '../../report/create-report.ts';
 import { realRunReport } from '../../report/real-run.ts';
 import { readPlan } from '../process/plan-schema.ts';
@@ -24,6 +27,8 @@ export interface StoredResult {
   /** Whether only axes and metrics are known. */
   readonly isBare: boolean;
   readonly real?: RealRun;
+  /** For comparisons with other runs. */
+  readonly curves?: readonly RunCurve[];
 }
 
 /**
@@ -42,7 +47,13 @@ export function readResults(text: string, name: string, planned?: PlannedFile): 
     const found = experimentOf(header, planned);
     if (found) {
       const lets = found.experiment.columns.map((column) => column.name);
-      return { report: createReport(found.experiment, own, found.claimPlaces), isBare: false, lets };
+      const curves = curvesOfRun(found.experiment, own);
+      return {
+        report: createReport(found.experiment, own, found.claimPlaces),
+        isBare: false,
+        lets,
+        ...(curves && { curves }),
+      };
     }
     const bare = bareExperiment(header, own);
     return { report: createReport(bare.experiment, bare.records), isBare: true };

@@ -10,8 +10,7 @@ import type { Study } from './study.ts';
 const MAX_CANDIDATES = 16;
 const MAX_CONDITIONS = 32;
 
-export function storedComparison({ main, others }: Comparison, study: Study): ReportComparison | undefined {
-  if (study.results.grid.nPoints === 1) return undefined;
+export function storedComparison({ main, others }: Comparison, study: Study): ReportComparison {
   return {
     roles: Object.fromEntries(study.lines.flatMap(({ role, axes }) => axes.map(({ name }) => [name, role]))),
     candidates: main.field.candidates,

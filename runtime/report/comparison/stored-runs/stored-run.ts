@@ -1,0 +1,70 @@
+/** Reads criteria and scores from the report of a stored run, so that runs of different plans can be compared. */
+import type { Criterion } from '../../../api/comparison.ts';
+import { type ExperimentReport, OUTCOME } from '../../../api/report.ts';
+import { sampleMean } from '../../../base/numbers/sample-mean.ts';
+import type { ReportPoint } from '../../../charts/tables/seed-means.ts';
+import type { RunCurve } from '../arrivals.ts';
+import type { Score } from '../verdict.ts';
+
+export interface StoredRun {
+  readonly name: string;
+  readonly report: ExperimentReport;
+  /** For a training with one point: the quantity of its comparison over time, or else over steps. */
+  readonly curves?: readonly RunCurve[];
+  /** The settings in which the compared runs differ. */
+  readonly changes: readonly { readonly path: string; readonly isNamed: boolean }[];
+}
+
+/** `undefined` unless all runs have this column, in one unit. */
+export function criterionOfColumn(runs: readonly StoredRun[], label: string | undefined): Criterion | undefined {
+  const [first, ...others] = runs.map(({ report }) => report.metrics.find(({ name }) => name === label));
+  const better = first && runs.map(({ report }) => report.directions?.[first.name]).find(Boolean);
+  if (!better || others.some((other) => other?.unit !== first.unit)) return undefined;
+  return { form: 'value', quantity: { label: first.name, unit: first.unit, shownAs: first.shownAs }, better };
+}
+
+/** The criterion that the runs' own comparisons share, or else the column `fallback`. */
+export function commonCriterion(runs: readonly StoredRun[], fallback: string | undefined): Criterion | undefined {
+  // An arrival depends on the other candidates of its run.
+  const [first, ...others] = runs.flatMap(
+    ({ report }) => report.comparison?.criteria.find(({ form }) => form !== 'arrival') ?? [],
+  );
+  const isShared =
+    first && others.every(({ form, quantity }) => form === first.form && quantity.label === first.quantity.label);
+  const column = isShared ? criterionOfColumn(runs, first.quantity.label) : undefined;
+  return column ? { ...column, form: first.form, levelOf: first.levelOf } : criterionOfColumn(runs, fallback);
+}
+
+const isTimed = ({ report }: StoredRun): boolean => report.rows.some(({ elapsedTime }) => Number(elapsedTime) > 0);
+
+/** The time of whole trainings, or their steps if none has a time. */
+export function totalCriterion(runs: readonly StoredRun[]): Criterion | undefined {
+  if (runs.some(isTimed) !== runs.every((run) => isTimed(run) || run.report.rows.length === 0)) return undefined;
+  const column = criterionOfColumn(runs, runs.some(isTimed) ? 'wallClock' : 'steps');
+  return column && { ...column, form: 'total' };
+}
+
+/** `undefined` for a point with failed or missing runs. */
+export function scoreOfPoint(
+  report: ExperimentReport,
+  point: ReportPoint | undefined,
+  { quantity: { label }, form }: Criterion,
+): Score | undefined {
+  const nRuns = report.progress.seeds ?? 1;
+  if (point?.nRows !== nRuns) return undefined;
+  const { runs, outcome, statisticsOf } = point;
+  const own = report.comparison?.criteria.find(({ quantity, form }) => quantity.label === label && form !== 'arrival');
+  const caveat = (own ?? report.comparison?.criteria[0])?.caveat;
+  if (runs.some(({ diverged }) => diverged === 1)) return { value: Number.NaN, nRuns, caveat, shortfall: 'diverged' };
+  const values = runs.map((row) =>
+    Number(row[label] ?? (label === 'wallClock' ? row.elapsedTime : null) ?? Number.NaN),
+  );
+  const sampled = { nRuns, caveat, ...(nRuns > 1 && { samples: values }) };
+  if (!outcome) {
+    const value = statisticsOf(label)?.mean ?? Number.NaN;
+    return Number.isFinite(value) ? { ...sampled, value } : undefined;
+  }
+  if (form !== 'target') return undefined;
+  const nReached = runs.filter((row) => row[OUTCOME] === 'reached').length;
+  return { ...sampled, value: sampleMean(values), shortfall: nReached > 0 ? 'partial' : 'missed', nReached };
+}

@@ -1,0 +1,67 @@
+/** Compares two stored sweeps point by point: what the change between them did to each candidate. */
+import type { Criterion } from '../../../api/comparison.ts';
+import type { ExperimentReport, ReportColumn } from '../../../api/report.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import { chartPlace } from '../../../charts/build/series.ts';
+import { valueHeadings } from '../../../charts/drawing/short-labels.ts';
+import { pointsOfReport, type ReportPoint } from '../../../charts/tables/seed-means.ts';
+import { type Ranking, rank } from '../ranking.ts';
+import type { Score } from '../verdict.ts';
+import { scoreOfPoint } from './stored-run.ts';
+
+export interface PointChange {
+  readonly before: Score;
+  readonly after: Score;
+  /** Of these two. */
+  readonly ranking: Ranking;
+}
+
+/** By the name of the candidate, with a change for each condition that both sweeps have. Without candidates, by point. */
+export function changesBetween(
+  before: ExperimentReport,
+  after: ExperimentReport,
+  criterion: Criterion,
+): ReadonlyMap<string, readonly PointChange[]> {
+  const earlier = namedPoints(before);
+  const byValues = new Map(earlier.map(({ values, point }) => [values, point]));
+  // An edited argument changes the value `sgd(0.1)` of an axis, but not its short name.
+  const byNames = new Map(earlier.map(({ names, point }) => [names, point]));
+  const changes = namedPoints(after).flatMap(({ values, names, candidate, point }) => {
+    const from = scoreOfPoint(before, byValues.get(values) ?? byNames.get(names), criterion);
+    const to = scoreOfPoint(after, point, criterion);
+    if (!from || !to) return [];
+    const entries = [from, to].map((score, i) => ({ point: i, score }));
+    return { candidate, before: from, after: to, ranking: rank(entries, criterion.better) };
+  });
+  return groupBy(changes, ({ candidate }) => candidate);
+}
+
+function namedPoints(report: ExperimentReport) {
+  const points = pointsOfReport(report);
+  const axes = report.axes.filter(({ name }) => name !== 'seed');
+  const competing = axes.filter(({ name }) => report.comparison?.candidates.includes(name));
+  const placeOf = ({ runs: [row] }: ReportPoint, { name }: ReportColumn): number | string =>
+    chartPlace(row[name]) ?? '';
+  const headings = new Map(
+    axes.map((axis) => {
+      const places = [...new Set(points.map((point) => placeOf(point, axis)))];
+      const texts = valueHeadings({ ...axis, label: axis.name }, places);
+      return [axis, new Map(places.map((place, i) => [place, texts[i]]))];
+    }),
+  );
+  const ranked = report.comparison?.criteria[0].conditions[0]?.ranking ?? [];
+  const sorted = axes.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  return points.map((point) => {
+    const nameBy = (some: readonly ReportColumn[]): string =>
+      some.map((axis) => headings.get(axis)?.get(placeOf(point, axis))).join(', ');
+    const known = ranked.find((one) =>
+      Object.entries(one.axes).every(([axis, value]) => point.runs[0][axis] === value),
+    );
+    return {
+      point,
+      values: JSON.stringify(sorted.map((axis) => placeOf(point, axis))),
+      names: nameBy(sorted),
+      candidate: known?.name || nameBy(competing.length > 0 ? competing : axes),
+    };
+  });
+}
