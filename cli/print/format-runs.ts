@@ -53,7 +53,11 @@ function sharedColumns(groups: readonly RunGroup[]): readonly Column[] {
 }
 
 function resultColumns(rows: readonly SelectedRow[], metrics: readonly string[]): readonly Column[] {
-  if (metrics.length === 0) return [['best to worst point', metricText]];
+  if (metrics.length === 0)
+    return [
+      ['best to worst point', metricText],
+      ['finding', ({ finding = '' }) => finding],
+    ];
   return [
     ['point', ({ point }) => point?.label ?? ''],
     ...metrics.map((name): Column => [name, metricCells(rows, name)]),

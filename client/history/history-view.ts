@@ -6,13 +6,13 @@
 import * as vscode from 'vscode';
 import { groupBy } from '../../runtime/base/group-by.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
-import { groupOf, metricText, type RunRow, runRows, type Verdict } from '../../runtime/host/runs/run-rows.ts';
+import { groupOf, type RunRow, runRows, type Verdict } from '../../runtime/host/runs/run-rows.ts';
 import { groupTitle } from '../../runtime/host/runs/selection/run-groups.ts';
 import type { Results } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import { outcomeOf as outcomeOfView } from '../runs/status-text.ts';
 import { throttle } from '../throttle.ts';
-import { countRuns, runDescription, runTitle, settingsLabels, startOf } from './run-label.ts';
+import { countRuns, resultText, runDescription, runTitle, settingsLabels, startOf } from './run-label.ts';
 import type { StoredRows } from './stored-rows.ts';
 
 export type HistoryItem = { readonly running: Results } | { readonly past: PastRun };
@@ -128,7 +128,7 @@ function pastItem(run: PastRun, labels: ReadonlyMap<string, string>, row = runRo
   const now = new Date();
   const item = new vscode.TreeItem(row.name || labels.get(row.id) || startOf(row, now));
   item.id = run.id;
-  item.description = (row.state === 'done' && metricText(row)) || row.outcome;
+  item.description = (row.state === 'done' && resultText(row)) || row.outcome;
   const ofState = STATE_ICONS[run.state];
   const [icon, color] = VERDICT_ICONS[row.verdict];
   item.iconPath = ofState ? new vscode.ThemeIcon(ofState) : new vscode.ThemeIcon(icon, new vscode.ThemeColor(color));

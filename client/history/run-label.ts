@@ -6,9 +6,11 @@ import { metricText, type RunRow } from '../../runtime/host/runs/run-rows.ts';
 import { groupRuns } from '../../runtime/host/runs/selection/run-groups.ts';
 import { settingsLabel } from '../../runtime/host/runs/settings/setting-columns.ts';
 
+export const resultText = (row: RunRow): string => [row.finding, metricText(row)].filter(Boolean).join(', ');
+
 /** The text after the name of the run. Begins with its results, because a narrow view cuts the end. */
 export function runDescription(row: RunRow, now: Date): string {
-  return [metricText(row), row.outcome, startOf(row, now), formatDuration(row.seconds * 1000), row.fileLabel]
+  return [resultText(row), row.outcome, startOf(row, now), formatDuration(row.seconds * 1000), row.fileLabel]
     .filter(Boolean)
     .join(', ');
 }

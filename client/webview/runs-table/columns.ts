@@ -94,6 +94,12 @@ function settingsColumn(groups: readonly RunGroup[]): TableColumn {
   };
 }
 
+const FINDING: TableColumn = {
+  head: 'finding',
+  style: 'setting all',
+  cellOf: ({ finding: text = '' }) => ({ text, title: text }),
+};
+
 /** The main metric, unless it is among the `requested` ones. Its name is in the head if all runs have the same one. */
 function mainColumns(rows: readonly RunRow[], requested: readonly string[]): readonly TableColumn[] {
   const names = [...new Set(rows.flatMap(({ metric }) => metric?.name ?? []))];
@@ -103,7 +109,8 @@ function mainColumns(rows: readonly RunRow[], requested: readonly string[]): rea
     text: [names.length > 1 && row.metric?.name, metricEnds(row)[0]].filter(Boolean).join(' '),
   }));
   const worst = column('worst', 'worst', 'result', (row) => ({ text: metricEnds(row).at(-1) ?? '' }));
-  return names.length === 0 || names.some((name) => requested.includes(name)) ? [] : hasRanges ? [best, worst] : [best];
+  if (names.length === 0 || names.some((name) => requested.includes(name))) return [];
+  return [best, ...(hasRanges ? [worst] : []), ...(rows.some(({ finding }) => finding) ? [FINDING] : [])];
 }
 
 function settingCell({ id, settings }: RunRow, path: string): TableCell {

@@ -95,6 +95,8 @@ const schema = v.object({
   packages: v.optional(v.record(v.string(), v.string())),
   /** A module of its plugins that has changed since its records were computed. Kept until they are replaced. */
   changedModule: v.optional(v.string()),
+  /** The verdict of its comparison, in a few words. Absent up to 0.8.0. */
+  finding: v.optional(v.string()),
 });
 
 export type PastRun = v.InferOutput<typeof schema> & {
@@ -118,7 +120,7 @@ export function parseJson<S extends v.GenericSchema>(expected: S, text = ''): v.
 
 export const readPastRun = (text: string | undefined): PastRun | undefined => parseJson(schema, text);
 
-export type RunSummary = Pick<PastRun, 'runs' | 'claims' | 'nFailures' | 'incomplete' | 'metric'>;
+export type RunSummary = Pick<PastRun, 'runs' | 'claims' | 'nFailures' | 'incomplete' | 'metric' | 'finding'>;
 
 /** What is known of a run before it starts. */
 export type RunFacts = Omit<

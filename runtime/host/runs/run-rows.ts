@@ -12,7 +12,18 @@ import { type ShownSettings, shownSettings } from './settings/shown-settings.ts'
 export interface RunRow
   extends Pick<
     PastRun,
-    'id' | 'experiment' | 'file' | 'name' | 'comment' | 'started' | 'seconds' | 'state' | 'pinned' | 'metric' | 'claims'
+    | 'id'
+    | 'experiment'
+    | 'file'
+    | 'name'
+    | 'comment'
+    | 'started'
+    | 'seconds'
+    | 'state'
+    | 'pinned'
+    | 'metric'
+    | 'claims'
+    | 'finding'
   > {
   /** Identifies its experiment and file. */
   readonly group: string;
@@ -53,6 +64,7 @@ export function runRows(runs: readonly PastRun[], { needsEdits = true } = {}): r
     if (!run.repeats && run.settings?.length) previous.set(key, described);
     return {
       ...{ id, experiment, file, name, comment, started, seconds, state, pinned, metric, claims },
+      ...(run.finding && { finding: run.finding }),
       group: key,
       fileLabel: fileLabels.get(run.source) ?? file,
       changes: repetitionOf(run) ?? (before ? describeChanges(before, described) : ''),

@@ -1,8 +1,9 @@
-/** What a row of the table of runs says about the results: counts, outcomes, and the main metric. */
+/** What a row of the table of runs says about the results: counts, outcomes, the main metric, and the verdict. */
 
 import type { ExperimentReport } from '../../api/report.ts';
 import { OUTCOME } from '../../api/report.ts';
 import { pointsOfReport } from '../../charts/tables/seed-means.ts';
+import { verdictSummary } from '../../report/comparison/sentences/summary.ts';
 import { describeOutcomes, isIncomplete, type Outcome } from '../../report/statistics/outcomes.ts';
 import type { RunSummary } from './past-run.ts';
 
@@ -20,6 +21,7 @@ export function summaryOf(report: ExperimentReport | null): RunSummary {
     nFailures: report?.failures.length ?? 0,
     incomplete: describeOutcomes(outcomes),
     metric: metric && worstOutcome ? { ...metric, worstOutcome } : metric,
+    finding: report?.comparison && !report.answer?.isPartial ? verdictSummary(report.comparison) : undefined,
   };
 }
 
