@@ -86,7 +86,7 @@ function arrivals(training: Training, comparison: Comparison, nArrived: number):
   const [verdict, ...others] = describeComparison(comparison);
   if (verdict) {
     const text =
-      nArrived < results.nFinished ? `${count}: ${continued(verdict.text).replace(goal, 'it')}` : verdict.text;
+      nArrived < results.nFinished ? `${count}: ${continued(verdict.text).replaceAll(goal, 'it')}` : verdict.text;
     return [{ ...verdict, code, text }, ...others];
   }
   const note = (text: string): readonly Note[] => [
@@ -154,7 +154,8 @@ function singleRun(training: Training, caveat: Caveat | undefined): Note | undef
   const time = meanOf(point, 'elapsedTime');
   const length = `${counted(Math.round(meanOf(point, 'steps') ?? 0), 'step')}${time ? ` and ${rounded(time, 's')}` : ''}`;
   const seeds = runs.length > 1 ? `, as the mean of ${runs.length} seeds` : '';
-  const text = `The ${metric} ${changeOf(training) ?? `is ${rounded(value, unit)}`} after ${length}${seeds}.`;
+  const change = changeOf(training);
+  const text = `The ${metric} ${change ? `${change} over` : `is ${rounded(value, unit)} after`} ${length}${seeds}.`;
   const first = firstValueOf(point, metric);
   return withCaveat(answerNote(LAST_VALUES, text, { metric, value, ...(first !== undefined && { first }) }), caveat);
 }

@@ -1,7 +1,9 @@
 /** The field of a comparison: the points that meet under each condition, and their names. */
+
 import type { Quantity } from '../../api/comparison.ts';
 import { chartPlace } from '../../charts/build/series.ts';
 import { valueHeadings } from '../../charts/drawing/short-labels.ts';
+import { countCombinations } from '../chart-groups.ts';
 import { namingAxes } from '../finished-points.ts';
 import { axisValueAt, type Results } from '../results.ts';
 import type { Rivals } from './rivals.ts';
@@ -60,14 +62,25 @@ function distinctPoints({ grid }: Results, axes: readonly string[]): readonly nu
   return points;
 }
 
+/** A name lists at most this many numbers of a coupled line, if one of them identifies the row. */
+const MAX_NUMBERS = 2;
+
 /** A text that names each row of a coupled line stands for its other axes. */
 function shownAxes(results: Results, axes: readonly string[]): readonly string[] {
   const { grid } = results;
   const naming = namingAxes(results);
-  return axes.filter(
-    (axis) => naming.has(axis) || !grid.companions(axis).some((other) => naming.has(other) && axes.includes(other)),
-  );
+  return axes.filter((axis) => {
+    const line = grid.companions(axis).filter((other) => axes.includes(other));
+    if (!naming.has(axis)) return !line.some((other) => naming.has(other));
+    const isKey = (key: string): boolean => grid.valuesOf(key).length === countCombinations(grid, line);
+    const isLong =
+      line.length > MAX_NUMBERS && line.every((other) => isNumeric(other, results)) && !grid.isSearched(axis);
+    return !isLong || (line.find(isKey) ?? axis) === axis;
+  });
 }
+
+const isNumeric = (axis: string, { grid }: Results): boolean =>
+  grid.valuesOf(axis).every((value) => typeof value === 'number');
 
 /** Each axis is shortened by itself, so that a name does not depend on which other points are mentioned. */
 function createNames(results: Results, axes: readonly string[]): (point: number) => string {
@@ -79,7 +92,7 @@ function createNames(results: Results, axes: readonly string[]): (point: number)
     .map((axis): ((point: number) => string) => {
       const { name, unit } = axis;
       const placeAt = (point: number): number | string => chartPlace(axisValueAt(grid, point, name)) ?? '';
-      if (typeof grid.valueAt(0, name) === 'number') {
+      if (isNumeric(name, results)) {
         const isClear = unit !== '' && !varied.some((other) => other !== axis && other.unit === unit);
         return (point) => {
           // A searched setting that a trial does not use is NaN.
@@ -105,21 +118,21 @@ function createNames(results: Results, axes: readonly string[]): (point: number)
 function layoutOf(results: Results, conditions: readonly string[], x: string | undefined): Layout {
   const { grid } = results;
   const shown = shownAxes(results, conditions);
-  const isNumeric = (axis: string): boolean => typeof grid.valueAt(0, axis) === 'number';
   const [{ name, unit, shownAs }] = grid.axes
     .filter(
       (axis) =>
-        shown.includes(axis.name) || (isNumeric(axis.name) && conditions.includes(axis.name) && axis.name === x),
+        shown.includes(axis.name) ||
+        (isNumeric(axis.name, results) && conditions.includes(axis.name) && axis.name === x),
     )
     .toSorted(
       ({ name: a }, { name: b }) =>
-        Number(isNumeric(b)) - Number(isNumeric(a)) ||
+        Number(isNumeric(b, results)) - Number(isNumeric(a, results)) ||
         grid.valuesOf(b).length - grid.valuesOf(a).length ||
         (a < b ? -1 : 1),
     );
   const nPositions = grid.valuesOf(name).length;
   const follows = (axis: string): boolean =>
-    grid.companions(name).includes(axis) && distinctPoints(results, [name, axis]).length === nPositions;
+    grid.companions(name).includes(axis) && countCombinations(grid, [name, axis]) === nPositions;
   const sectionAxes = shown.filter((axis) => axis !== name && !follows(axis));
   return {
     along: { label: name, unit, ...(shownAs && { shownAs }) },

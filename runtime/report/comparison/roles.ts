@@ -1,10 +1,13 @@
 /** Derives the role of each `vary` line from the parts of the operation that read it, also through columns and functions. */
+
 import type { AxisRole } from '../../api/comparison.ts';
 import type { Expr, Value } from '../../api/expr.ts';
 import { expressionsOf, stopConditionOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
-import { rowsOf } from '../../base/expr/axis-values.ts';
+import { rowsOf, toAxisValue } from '../../base/expr/axis-values.ts';
+import { isKindValue } from '../../base/expr/evaluate.ts';
 import { createNormalizer } from '../../base/expr/normal-form.ts';
+import { sameValue } from '../../base/expr/same-value.ts';
 import { partsOf } from '../../base/expr/walk.ts';
 import { tunedAxesOf } from '../tuned/tuned-axes.ts';
 
@@ -16,7 +19,7 @@ const PARTS: readonly (readonly [RegExp, Part])[] = [
   [/^(optimizer|algorithm|division|overlap|routes)\b/, 'method'],
   [/^workers\.(aggregator|barrier|compress|division|errorFeedback|feedback)/, 'method'],
   [/^(problem|workload)\.batch$/, 'batch'],
-  [/^(size|messages|workload|tokens|untilLoss|until|problem\.data)\b|^problem$/, 'work'],
+  [/^(size|messages|workload|tokens|untilLoss|until|problem\.data|workers\.gradient)\b|^problem$/, 'work'],
   [/^workers\.attack\b/, 'other'],
   [/^(topology|workers)\b/, 'system'],
   [/^(stop|steps|within|epochs|\w+Budget)$/, 'budget'],
@@ -38,20 +41,43 @@ export interface Line {
 }
 
 export function linesOf(experiment: Experiment): readonly Line[] {
-  const parts = partsByName(experiment);
+  const paths = pathsByName(experiment);
   const tuned = tunedAxesOf(experiment)?.settings ?? [];
   return experiment.axes.flatMap((line): readonly Line[] => {
     const rows = rowsOf(line);
     const changes = (_: AxisUse, i: number): boolean =>
-      line.axes.length === 1 || rows.some((row) => JSON.stringify(row[i]) !== JSON.stringify(rows[0][i]));
+      line.axes.length === 1 || rows.some((row) => toAxisValue(row[i]) !== toAxisValue(rows[0][i]));
     const axes = line.axes
-      .map(({ name }, i): AxisUse => ({ name, isNamed: isNamed(rows[0][i]), parts: parts.get(name) ?? new Set() }))
+      .map(({ name }, i) =>
+        useOf(
+          name,
+          rows.map((row) => row[i]),
+          paths.get(name),
+        ),
+      )
       .filter(changes);
     // Results without their plan have one line with all axes, and an operation without components.
     if (expressionsOf(experiment.run).every(({ op }) => op === 'literal'))
       return axes.map((axis) => ({ role: axis.isNamed ? 'method' : 'condition', axes: [axis] }));
     return [{ role: line.searched || tuned.includes(line) ? 'tuned' : roleOf(axes), axes }];
   });
+}
+
+function useOf(name: string, values: readonly Value[], paths: Iterable<string> = []): AxisUse {
+  // Different models on one data set have the same task.
+  const isModel = (path: string): boolean => path === 'problem' && shareTheirData(values);
+  return {
+    name,
+    isNamed: values.some(isNamed),
+    parts: new Set([...paths].map((path) => (isModel(path) ? 'other' : partAt(path)))),
+  };
+}
+
+function shareTheirData(problems: readonly Value[]): boolean {
+  const [first, ...others] = problems.map((problem) =>
+    isKindValue(problem) ? (problem.args.data as Value | undefined) : undefined,
+  );
+  return first !== undefined && others.every((data) => data !== undefined && sameValue(data, first));
 }
 
 const isNamed = (value: Value): boolean => (Array.isArray(value) ? value.some(isNamed) : typeof value !== 'number');
@@ -68,8 +94,8 @@ export function roleOf(line: readonly AxisUse[]): AxisRole {
   return parts.length > 0 && parts.every((part) => part === 'method' || part === 'batch') ? 'setting' : 'condition';
 }
 
-function partsByName({ run, axes, columns }: Experiment): ReadonlyMap<string, ReadonlySet<Part>> {
-  const found = new Map<string, Set<Part>>();
+function pathsByName({ run, axes, columns }: Experiment): ReadonlyMap<string, ReadonlySet<string>> {
+  const found = new Map<string, Set<string>>();
   const normalize = createNormalizer(columns);
   const choices = new Map(
     axes.flatMap(({ axes: own, searched }) =>
@@ -88,7 +114,7 @@ function partsByName({ run, axes, columns }: Experiment): ReadonlyMap<string, Re
     if (expr.op === 'kind') {
       for (const [name, arg] of Object.entries(expr.args)) visit(arg, `${path}.${name}`);
     } else if (expr.op === 'name') {
-      found.set(expr.name, (found.get(expr.name) ?? new Set<Part>()).add(partAt(path)));
+      found.set(expr.name, (found.get(expr.name) ?? new Set<string>()).add(path));
       for (const choice of choices.get(expr.name) ?? []) visit(normalize(choice), path);
     } else {
       for (const part of partsOf(expr)) visit(part, path);

@@ -5,7 +5,7 @@ import { counted } from '../../answers/words.ts';
 import { isUnclear, type Standings } from '../compare.ts';
 import { isComplete, type Ranking } from '../ranking.ts';
 import { rankingSentence, shortfallClauses } from './one-ranking.ts';
-import { criterionText, isUpperBound, nameOf, valueTexts } from './phrases.ts';
+import { atMost, criterionText, nameOf, valueTexts } from './phrases.ts';
 
 export function rangeSentence(ranking: Ranking, standings: Standings): Note {
   const { entries, nLeaders, level } = ranking;
@@ -13,12 +13,13 @@ export function rangeSentence(ranking: Ranking, standings: Standings): Note {
   const worst = entries.findLast((entry, i) => i >= nLeaders && isComplete(entry));
   if (!worst) return rankingSentence(ranking, standings);
   const ends = [entries[0], worst];
-  const [from, to] = valueTexts(ends, criterion).map(
-    (value, i) => `${isUpperBound(ends[i].score) ? 'at most ' : ''}${value} with ${nameOf(ends[i], standings)}`,
+  const [best, last] = valueTexts(ends, criterion).map(
+    (value, i) => `${atMost([ends[i]])}${value} with ${nameOf(ends[i], standings)}`,
   );
   const tie = isUnclear(ranking, standings) ? 'not clearly different from' : 'tied with';
   const tied =
     nLeaders > 1 ? ` (${tie} ${nLeaders === 2 ? nameOf(entries[1], standings) : counted(nLeaders - 1, 'other')})` : '';
-  const text = `The ${criterionText(criterion, level)} ranges from ${from}${tied} to ${to}${shortfallClauses(ranking, standings)}.`;
-  return answerNote('chart/range', text, { from: entries[0].score.value, to: worst.score.value });
+  const [from, to] = criterion.better === 'lower' ? [best + tied, last] : [last, best + tied];
+  const text = `The ${criterionText(criterion, level)} ranges from ${from} to ${to}${shortfallClauses(ranking, standings)}.`;
+  return answerNote('chart/range', text, { best: entries[0].score.value, worst: worst.score.value });
 }
