@@ -28,8 +28,6 @@ export interface ChartAxes {
   readonly joined?: readonly string[];
 }
 
-const COMPETING: readonly AxisRole[] = ['method', 'system', 'setting', 'tuned'];
-
 /** Only the axes on which `quantity` depends take part. */
 export function rivalsOf(study: Study, quantity: Expr, chart: ChartAxes = {}): Rivals {
   const { grid, columns } = study.results;
@@ -42,14 +40,13 @@ export function rivalsOf(study: Study, quantity: Expr, chart: ChartAxes = {}): R
   const isTask = (axis: AxisUse): boolean => changesWork(axis) || isBudget(axis, lines);
   const haveOwnTasks = all.some(isTask);
   const count = (axes: readonly AxisUse[]): number => countCombinations(grid, namesOf(axes));
-  const byRole = COMPETING.map((role) => lines.flatMap((line) => (line.role === role ? line.axes : [])));
-  // Whoever plans a training also chooses its cluster.
-  const ofPlans = isOperation('pretrain', study.experiment.run) ? [all] : [];
   // Engines model the same system, so none of them wins.
-  const apart = [...(chart.apart ?? []), ...engineAxes(study.experiment, study.results)];
+  const engines = engineAxes(study.experiment, study.results);
+  const proposals = [...proposalsOf(chart, lines, isTask), ...proposalsByRole(lines, study)];
+  const withinPlots = proposals.map((axes) => axes.filter(({ name }) => !chart.apart?.includes(name)));
 
-  for (const proposal of [...proposalsOf(chart, lines, isTask), ...byRole, ...ofPlans]) {
-    const competing = proposal.filter((axis) => !isTask(axis) && !apart.includes(axis.name));
+  for (const proposal of [...withinPlots, ...proposals]) {
+    const competing = proposal.filter((axis) => !isTask(axis) && !engines.includes(axis.name));
     if (competing.length === 0) continue;
     const conditions = all.filter((axis) => !competing.includes(axis));
     const coupled = competing.filter(({ name }) =>
@@ -73,6 +70,27 @@ const namesOf = (axes: readonly AxisUse[]): readonly string[] => axes.map(({ nam
 function isBudget(axis: AxisUse, lines: readonly Line[]): boolean {
   const parts = lines.find(({ axes }) => axes.includes(axis))?.axes.flatMap((one) => [...one.parts]) ?? [];
   return parts.length > 0 && parts.every((part) => part === 'budget');
+}
+
+/** In order of preference. */
+function proposalsByRole(lines: readonly Line[], { experiment, results }: Study): readonly (readonly AxisUse[])[] {
+  const all = lines.flatMap(({ axes }) => axes);
+  const withRoles = (...roles: readonly AxisRole[]): readonly AxisUse[] =>
+    lines.flatMap(({ role, axes }) => (roles.includes(role) ? axes : []));
+  // The words and numbers of a layout are one choice. Whoever plans a training also chooses its cluster.
+  if (isOperation('pretrain', experiment.run))
+    return [withRoles('method', 'setting', 'tuned'), withRoles('system'), all];
+  // Bandwidths and latencies describe systems for the same task, unlike numbers of ranks. Alone, they give a range.
+  const isSpeed = ({ name, parts }: AxisUse): boolean =>
+    parts.has('system') && results.grid.axes.some((axis) => axis.name === name && axis.unit !== '');
+  const speeds = lines.flatMap(({ axes }) => (axes.every(isSpeed) ? axes : []));
+  return [
+    withRoles('method'),
+    withRoles('system'),
+    withRoles('setting'),
+    withRoles('tuned'),
+    speeds.length < all.length ? speeds : [],
+  ];
 }
 
 /** The axes that a chart wants to rank, in order of preference. Without a series, the roles decide. */

@@ -65,7 +65,7 @@ describe('the answer of a chart with one winner', () => {
     const axes = ['vary rate = [0.1, 0.5]', 'vary n = [1, 2]'];
     const { answer } = await reportOf(descent('for n steps'), ...axes, 'chart line(x: n, y: loss, series: rate)');
     const lead = 'at n = 2, 0.0313 against 0.328 for `rate = 0.1`';
-    assert.equal(answer?.text.split('. ')[0], `\`rate = 0.5\` has the lowest loss at every n: ${lead}.`);
+    assert.equal(answer?.text.split('. ')[0], `\`rate = 0.5\` ends with the lowest loss at every n: ${lead}.`);
   });
 });
 
@@ -74,7 +74,7 @@ describe('the answer of a training', () => {
     const { answer } = await reportOf(descent('until loss <= 0.01 within 5 steps'), 'vary rate = [0.1, 0.5]');
     assert.equal(
       answer?.text,
-      '1 of 2 runs reached a loss of 0.01: `rate = 0.5` after 3 s; `rate = 0.1` did not reach it.',
+      '1 of 2 runs reached a loss of 0.01: `rate = 0.5` reaches it after 3 s; `rate = 0.1` did not reach it within the budget.',
     );
   });
 
@@ -103,7 +103,7 @@ describe('the answer of a training', () => {
           );
           const { rows, answer: { text } = { text: '' } } = createReport(experiment, changed);
           const best = rows.filter((row) => row[metric] === Math.min(...own));
-          assert.equal(/ends with the lowest| first,/.test(text), best.length === 1, text);
+          assert.equal(/ends with the lowest|reaches .* first,/.test(text), best.length === 1, text);
           assert.ok(
             best.length === 3 || text.startsWith(best.map(({ rate }) => `\`rate = ${rate}\``).join(' and ')),
             text,
@@ -119,7 +119,7 @@ describe('the answer of a training', () => {
     const [, slow, fast] = report.rows.map(({ wallClock }) => wallClock as number);
     assert.match(
       report.answer?.text ?? '',
-      new RegExp(`^2 of 3 runs .*: \`rate = 0.9\` first, after ${fast} s; \`rate = 0.2\` needs`),
+      new RegExp(`^2 of 3 runs .*: \`rate = 0.9\` reaches it first, after ${fast} s; \`rate = 0.2\` after ${slow} s`),
     );
     const ends = chartsOf(report)[0].series.map(({ points }) => points.at(-1)?.x);
     assert.deepEqual(ends, [5000, slow, fast, 1.5 * slow]);
@@ -133,14 +133,14 @@ describe('the answer of a training', () => {
       'measure trace(every: 2)',
       'chart line(x: wallClock, y: loss, series: name)',
     );
-    assert.match(report.answer?.text ?? '', /^`quick` reaches a loss of 0.001 first, .*; `slow` needs /);
+    assert.match(report.answer?.text ?? '', /^`quick` reaches a loss of 0.001 first, after 5 s; `slow` after 30 s/);
     assert.match(answerOf(report.charts[0]) ?? '', / reaches /);
     assert.equal(writeReport(report, { lets: [], notes: [] }).match(/ reaches /g)?.length, 1);
   });
 
   it('speaks of the metric that its chart shows', async () => {
     const lines = [descent('for 5 steps'), 'vary rate = [0.1, 0.5]', 'chart line(x: rate, y: 2 * distance)'];
-    assert.match((await reportOf(...lines)).answer?.text ?? '', /^`rate = 0.5` ends with the lowest distance, /);
+    assert.match((await reportOf(...lines)).answer?.text ?? '', /^`rate = 0.5` has the lowest 2 \* distance: 0.0625; /);
   });
 
   it('counts steps without a clock, and knows that an accuracy rises', async () => {
@@ -150,7 +150,10 @@ describe('the answer of a training', () => {
     assert.deepEqual(
       [report.answer?.text, report.answer?.isWarning],
       [
-        `The run reached an accuracy of 0.5 after ${report.rows[0].steps} steps.`.replace(' 1 steps', ' 1 step'),
+        `The run reached an accuracy of 0.5 after ${report.rows[0].steps} steps; the accuracy rises from 0.333 to 0.767.`.replace(
+          ' 1 steps',
+          ' 1 step',
+        ),
         undefined,
       ],
     );

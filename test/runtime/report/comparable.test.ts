@@ -48,9 +48,12 @@ describe('default charts of coupled axes', () => {
       'allreduce 1 MiB on switched(4, bandwidth: min(edge, trunk)) using ring',
       'vary (edge, trunk) = [(50 GB/s, 25 GB/s), (500 GB/s, 25 GB/s), (50 GB/s, 50 GB/s)]',
     ];
-    assert.match((await reportOf(...lines)).answer!.text, /^`edge = 50 GB.s, trunk = 50 GB.s` is fastest/);
+    assert.match(
+      (await reportOf(...lines)).answer!.text,
+      /^The time ranges from 31.5 µs with `edge = 50 GB.s, trunk = 50 GB.s` to /,
+    );
     const written = await reportOf(...lines, 'chart line(x: edge, y: time)');
-    assert.match(written.answer!.text, /^`trunk = 50 GB.s` is fastest at edge = 50 GB.s, the only/);
+    assert.equal(written.answer!.text, (await reportOf(...lines)).answer!.text);
   });
 
   itLong('draw each point of a random sweep, and connect only comparable ones', async () => {

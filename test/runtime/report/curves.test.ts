@@ -200,7 +200,7 @@ describe('a sentence', () => {
         `chart line(x: ${x}, y: loss, series: lr)`,
       ];
       const trace = pick(random, ['', 'measure trace', 'measure trace(every: 9)']);
-      const text = answerOf(firstChart(await reportOf(...study, trace)));
+      const text = firstChart(await reportOf(...study, trace)).sentences?.[0].text;
       const runs = summaries((await runOf(...study, 'measure trace')).records);
       const tracesOf = (name: string) => runs.filter(({ axes }) => name === `lr = ${axes.lr}`).map((run) => run.trace!);
       const where = `${text}\n${study.join('\n')}\n${trace}`;
@@ -261,7 +261,7 @@ describe('a sentence', () => {
     );
   });
 
-  it('has no verdict about medians, and says "clearly" only with a spread', async () => {
+  it('says if its verdict is about medians, or rests on one seed', async () => {
     const lines = [
       'train quadratic([1, 2], noise: 0.1) with sgd(lr) for n steps',
       'vary lr = [0.01, 0.2]',
@@ -269,11 +269,10 @@ describe('a sentence', () => {
     ];
     const tables = ['loss', 'median(loss)'].map((value) => `chart table(row: lr, column: n, value: ${value})`);
     const { charts } = await reportOf(...lines, 'repeat 5', ...tables);
-    assert.deepEqual(charts.map(answerOf), ['`lr = 0.2` clearly has the lowest loss at every n.', undefined]);
-    assert.equal(
-      answerOf((await reportOf(...lines, tables[0])).charts[0]),
-      '`lr = 0.2` has the lowest loss at every n.',
-    );
+    const [ofMeans, ofMedians] = charts.map((chart) => answerOf(chart) ?? '');
+    assert.match(ofMeans, /^`lr = 0.2` ends with the lowest loss at every n: [^(]*$/);
+    assert.match(ofMedians, /^`lr = 0.2` has the lowest median.* \(not tested for significance\)\.$/);
+    assert.match(answerOf((await reportOf(...lines, tables[0])).charts[0]) ?? '', / at every n: .* \(one seed\)\.$/);
   });
 
   it('lets a method win where the other has always diverged', async () => {
@@ -284,7 +283,7 @@ describe('a sentence', () => {
       'repeat 2',
       'chart table(row: lr, column: n, value: loss)',
     );
-    assert.equal(answerOf(charts[0]), '`lr = 0.1` clearly has the lowest loss at every n.');
+    assert.equal(answerOf(charts[0]), '`lr = 0.1` ends with the lowest loss at every n.');
   });
 
   it('notes a grid that is tuned on test data', async () => {

@@ -21,7 +21,9 @@ function modelOf(chart: Chart, outcomeAt: OutcomeAt = byFactor, parts: Partial<E
 
 describe('heatmaps of a report', () => {
   it('have a row per value of y and a cell per value of x, in grid order', () => {
-    assert.deepEqual(modelOf(heatmap()), {
+    const { sentences, ...model } = modelOf(heatmap());
+    assert.match(sentences?.[0].text ?? '', /^`a` is fastest at every size/);
+    assert.deepEqual(model, {
       kind: 'heatmap',
       title: 'Time',
       x: { label: 'size', unit: 'B', scale: 'linear', values: [MiB, 2 * MiB, 4 * MiB] },

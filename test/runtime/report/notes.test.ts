@@ -51,8 +51,10 @@ describe('notes', () => {
       const stored = records.map((record) => v.parse(recordSchema, copyOf(rewordedRecord(record))) as RunRecord);
       assert.equal(shownOf(createReport(experiment, stored)), shownOf(report));
       assert.equal(shownOf(readReport(copyOf(rewordedReport(report)))!), shownOf(report));
-      const older = { ...report, answer: { text: report.answer!.text }, structuredNotes: undefined };
-      assert.equal(shownOf(older), shownOf(report));
+      // Up to version 0.7.0, a report had only the text, and the answer of searches began with other words.
+      const text = report.answer!.text.replace('After tuning,', 'Best of 2 searches, at');
+      const older = { ...report, answer: { text }, structuredNotes: undefined };
+      assert.equal(shownOf(older).replaceAll('best of 2 searches, at', 'after tuning,'), shownOf(report));
     });
   }
 

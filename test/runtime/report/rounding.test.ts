@@ -59,7 +59,7 @@ describe('rounding errors', () => {
       'vary size = [1 MB, 3 MB]',
       'chart heatmap(x: n, y: size, value: busBandwidth)',
     );
-    assert.equal(answer?.text, 'The busBandwidth is 1 GB/s in all 6 cells.');
+    assert.equal(answer?.text, 'All 6 points are equal in their busBandwidth: 1 GB/s.');
   });
 
   it('still decide the comparisons of a simulation', async () => {

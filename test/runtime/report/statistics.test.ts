@@ -91,7 +91,10 @@ describe('runs that did not reach their target', () => {
       for (const text of [chartSvg(chart, { isAlone: true }), JSON.stringify(vegaLite([chart], ''))])
         assert.match(text, /0 of 2 reached the target.*2 of 2 diverged/s);
     }
-    assert.match(answerOf(report.charts[3]) ?? '', /^`lr = 0.1.* reaches a loss of 0.00\d+ within 20 steps/);
+    assert.match(
+      answerOf(report.charts[3]) ?? '',
+      /^`lr = 0.1.* reaches a loss of 1e-6 after 63 steps; `lr = 0.01` did not/,
+    );
     assert.match(reportLatex(report), /boldmath 63\}.*2 of 2 diverged/s);
     assert.deepEqual(
       seedMeans(report).rows.map(({ steps, outcome }) => [steps, outcome]),

@@ -112,7 +112,8 @@ describe('a chart with options that were chosen in the panel', () => {
       const [fromReport, fromRecords] = [{ report }, results].map((given) =>
         createRedrawer()({ ...asked, results: given }),
       );
-      assert.deepEqual(untitled(fromReport), untitled(fromRecords));
+      // Only the plan says which numbers are settings, and so compete.
+      assert.deepEqual({ ...untitled(fromReport), sentences: [] }, { ...untitled(fromRecords), sentences: [] });
     }
   });
 

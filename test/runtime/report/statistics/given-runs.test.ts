@@ -58,16 +58,16 @@ describe('the statistics of given runs', () => {
     );
   });
 
-  it('differ clearly only if their intervals do not overlap', async () => {
-    for (const gap of [4.9, 5.1]) {
+  it('differ clearly only if the interval of their paired differences excludes 0', async () => {
+    for (const gap of [2.48, 2.49]) {
       const losses = [
-        [1, 2, 3],
-        [1 + gap, 2 + gap, 3 + gap],
+        [10, 20, 30],
+        [9 + gap, 20 + gap, 31 + gap],
       ] as const;
       const { answer } = await withLosses(...losses);
       const { charts } = await withLosses(...losses, 'chart table(row: lr, value: loss)');
-      assert.equal(answer?.text.includes('within the spread'), gap < 5);
-      assert.equal(answerOf(charts[0])?.includes('do not differ clearly'), gap < 5);
+      assert.equal(answer?.text.includes('do not differ clearly'), gap < 2.484);
+      assert.equal(answerOf(charts[0])?.includes('do not differ clearly'), gap < 2.484);
     }
   });
 
