@@ -2,6 +2,7 @@
 
 import type { Cell, ReportColumn } from '../../runtime/api/report.ts';
 import type { AxisValue } from '../../runtime/api/run.ts';
+import { partsOf } from '../../runtime/charts/drawing/short-labels.ts';
 import type { RunRow } from '../../runtime/host/runs/run-rows.ts';
 import { type SettingColumn, settingColumns, settingsLabel } from '../../runtime/host/runs/settings/setting-columns.ts';
 import type { StoredRun } from '../../runtime/report/comparison/stored-runs/stored-run.ts';
@@ -29,9 +30,13 @@ export const ABSENT = '–';
 /** Rows have their own column for the seed. */
 const SEED_SETTINGS = ['seed', 'seeds'];
 
-export function comparedRuns(runs: readonly ReportedRow[], looks: RunLooks = {}): readonly ComparedRun[] {
-  const columns = settingColumns(runs.map(({ row }) => row));
-  const labels = runs.map(({ row }) => [row.name, settingsLabel(row.settings, columns)].filter(Boolean).join(': '));
+export function comparedRuns(given: readonly ReportedRow[], looks: RunLooks = {}): readonly ComparedRun[] {
+  const columns = settingColumns(given.map(({ row }) => row));
+  const runs = columns.reduce(withoutSharedKinds, given);
+  const hasFiles = runs.some(({ row }) => row.fileLabel !== runs[0].row.fileLabel);
+  const labels = runs.map(({ row }) =>
+    [row.name || (hasFiles && row.fileLabel), settingsLabel(row.settings, columns)].filter(Boolean).join(': '),
+  );
   const isUnique = (label: string): boolean => label !== '' && labels.indexOf(label) === labels.lastIndexOf(label);
   const names = labels.map((label, i) => (isUnique(label) ? label : `${label} run ${runs[i].row.id}`.trim()));
   const axes = columns.filter(({ path }) => !SEED_SETTINGS.includes(path)).map((column) => axisOf(column, runs));
@@ -50,13 +55,25 @@ export function comparedRuns(runs: readonly ReportedRow[], looks: RunLooks = {})
     look: looks[row.id] ?? i,
     place: axes.map(({ values, ...axis }) => ({ ...axis, value: values[i] })),
   }));
-  if (!sharePoints(compared) && !runs.some(({ row }) => row.name)) return compared;
+  if (!sharePoints(compared) && !hasFiles && !runs.some(({ row }) => row.name)) return compared;
   const isTaken = runs.some(({ report }) => [...report.axes, ...report.metrics].some(({ name }) => name === 'run'));
-  const runNames = runs.map(({ row }) => row.name || row.id);
+  const runNames = runs.map(({ row }) => row.name || (hasFiles ? row.fileLabel : row.id));
   return compared.map((run, i) => {
     const isShared = runNames.indexOf(runNames[i]) !== runNames.lastIndexOf(runNames[i]);
     const value = isShared ? `${runNames[i]} (${run.id})` : runNames[i];
     return { ...run, place: [{ name: isTaken ? 'stored run' : 'run', unit: '', value, isName: true }, ...run.place] };
+  });
+}
+
+/** Sweeps over `leaders v1, ring` and `leaders v2, ring` differ only in `leaders`, so their names omit the ring. */
+function withoutSharedKinds(runs: readonly ReportedRow[], { path }: SettingColumn): readonly ReportedRow[] {
+  if (!runs.every(({ row }) => row.settings[path]?.isKind)) return runs;
+  const kinds = runs.map(({ row }) => partsOf(row.settings[path].text));
+  const texts = kinds.map((own) => own.filter((kind) => !kinds.every((others) => others.includes(kind))).join(', '));
+  if (texts.includes('')) return runs;
+  return runs.map(({ row, ...run }, i) => {
+    const settings = { ...row.settings, [path]: { ...row.settings[path], text: texts[i] } };
+    return { ...run, row: { ...row, settings } };
   });
 }
 

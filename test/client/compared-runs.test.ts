@@ -5,12 +5,15 @@ import { joinReports } from '../../client/history/join-reports.ts';
 import { assignLooks, type RunLooks } from '../../client/history/run-looks.ts';
 import type { SeriesChartModel } from '../../runtime/api/report.ts';
 import { readReport } from '../../runtime/base/records/report-schema.ts';
+import { answerOf } from '../../runtime/charts/drawing/answer.ts';
 import { seriesLooks } from '../../runtime/charts/drawing/series-looks.ts';
 import { MARKERS } from '../../runtime/charts/drawing/series-style.ts';
 import { stacksOf } from '../../runtime/charts/drawing/stacked-bars.ts';
 import { fileColour } from '../../runtime/charts/files/file-colours.ts';
+import { readResults } from '../../runtime/host/records/read-results.ts';
 import { runRows } from '../../runtime/host/runs/run-rows.ts';
 import { inProject, type Project } from '../cli/in-project.ts';
+import { reportOf } from '../runtime/report/report-of.ts';
 import { itLong } from '../size.ts';
 
 const train = (optimizer: string, lines = ''): string =>
@@ -57,7 +60,7 @@ describe('compared runs', () => {
       assert.deepEqual(legend, ['sgd, lr 0.1', 'sgd, lr 0.5', 'adam, lr 0.1']);
       // The loss of x^2 / 2 after three steps from 1.
       assert.equal(joined.rows[1].loss, 0.5 ** 6 / 2);
-      assert.match(joined.answer?.text ?? '', /lowest `loss` is 0\.00781\d, for `sgd, lr 0\.5`/);
+      assert.match(joined.answer?.text ?? '', /^`sgd, lr 0\.5` ends with the lowest loss, 0\.00781;/);
     }),
   );
 
@@ -113,7 +116,7 @@ describe('the charts of a comparison', () => {
           .map(({ name, report }) => ({ x: name, y: Number(report.rows[0].loss) }))
           .sort((a, b) => a.y - b.y);
         if (!differInRate) assert.deepEqual(summary.series[0].points, bars);
-        assert.ok(answer?.text.endsWith(`for \`${bars[0].x}\`.`));
+        assert.equal(/`(.+?)`/.exec(answer?.text ?? '')?.[1], bars[0].x);
       });
       fc.assert(property);
     }),
@@ -148,4 +151,75 @@ describe('the charts of a comparison', () => {
     });
     fc.assert(property, { numRuns: 30 });
   });
+});
+
+describe('the answer of compared runs', () => {
+  itLong('says what a change did to each candidate of a sweep, and to the winner', () =>
+    inProject(async (project) => {
+      const sweep = (pace: number): string => `experiment study {
+        train quadratic([1]) with sgd(0.5) across workers(2, computeTime: if name == "a" then 2 s else ${pace} s) for 3 steps
+        vary name = ["a", "b"]
+      }`;
+      const { joined, reported } = await compare(project, sweep(3), sweep(1));
+      assert.match(
+        joined.answer?.text ?? '',
+        /^From .* the total time does not change for `a` and falls from 9 s to 3 s for `b`; the last loss does not change\. Now `b` reaches a loss of 0.00782 first, instead of `a`\.$/,
+      );
+      assert.deepEqual(
+        reported.map(({ row }) => row.finding?.[0]),
+        ['a', 'b'],
+      );
+    }),
+  );
+
+  itLong('ranks no message sizes, and names only the body that was edited', () =>
+    inProject(async (project) => {
+      const sweep = (steps: string): string => `algorithm mine { ${steps} }
+        experiment study {
+          allreduce size on switched(2, bandwidth: 1 GB/s) using alg
+          vary size = [1 MB, 4 MB]
+          vary alg = [mine, ring]
+        }`;
+      const { joined, reported } = await compare(
+        project,
+        sweep('step { reduce 0 from 0 to 1 }\n step { copy 0 from 1 to 0 }'),
+        sweep('step { reduce 0 from 0 to 1\n reduce 0 from 1 to 0 }'),
+      );
+      assert.equal(
+        joined.answer?.text,
+        'From `mine v1` to `mine v2`, the busBandwidth rises by a factor of 2 for `mine` and does not change for `ring`.',
+      );
+      assert.deepEqual(joined.charts.map(answerOf), [undefined]);
+      const inFolders = reported.map(({ row, report }, i) => ({
+        row: { ...row, fileLabel: `${'ab'[i]}/study` },
+        report,
+      }));
+      assert.deepEqual(
+        comparedRuns(inFolders).map(({ name }) => name),
+        ['a/study: mine v1', 'b/study: mine v2'],
+      );
+    }),
+  );
+
+  itLong('of single points is the answer of one sweep over them', () =>
+    inProject(async (project) => {
+      const line = (rule: string, pace: string): string =>
+        `train quadratic([1], noise: 0.05) with ${rule} across workers(2, computeTime: ${pace}) for 10 steps\n repeat 4`;
+      const texts = [line('sgd(0.1)', '1 s'), line('momentum(0.2, 0.1)', '4 s')].map(
+        (text) => `experiment study { ${text} }`,
+      );
+      const { reported } = await compare(project, ...texts);
+      const stored = [];
+      for (const { row } of reported) {
+        const { stdout } = await project.call(['runs', 'show', row.id, '--format', 'jsonl']);
+        stored.push({ row, ...readResults(stdout, row.file)[0] });
+      }
+      const sweep = await reportOf(
+        line('rule', 'pace'),
+        'vary (rule, pace) = [(sgd(0.1), 1 s), (momentum(0.2, 0.1), 4 s)]',
+      );
+      assert.match(sweep.answer?.text ?? '', /^`sgd` reaches .* first, .*`momentum` ends with/);
+      assert.equal(joinReports(comparedRuns(stored)).answer?.text.replace(/`(\w+)[^`]*`/g, '`$1`'), sweep.answer?.text);
+    }),
+  );
 });

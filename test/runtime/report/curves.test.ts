@@ -182,8 +182,8 @@ describe('the curve of several seeds', () => {
 
 describe('a sentence', () => {
   const SENTENCE =
-    /^`(.+?)` reaches a loss of (\S+)( first,)? (after|within) ([\d.,]+) (\w+).*?; `(.+?)` (after|within) ([\d.,]+) (\w+)/;
-  const ENDS = /^`(.+?)` (?:ends with the lowest loss, (\S+); `(.+?)` has|and `(.+?)` .* loss: (\S+) and) (\S+)\.$/;
+    /^`(.+?)` reaches a loss of (\S+)( first,| in the fewest \w+,| with the lowest \w+,)? (after|within) ([\d.,]+) (\w+).*?; `(.+?)` (after|within) ([\d.,]+) (\w+)/;
+  const ENDS = /^`(.+?)` (?:ends with the lowest loss, (\S+); `(.+?)` has|and `(.+?)` .* loss: (\S+) and) ([\d.e-]*\d)/;
   const FACTORS: Readonly<Record<string, number>> = { ms: 1e-3, kB: 1000, KiB: 1024 };
 
   itLong('has only numbers that equal or bound the values in a trace of every step', async () => {

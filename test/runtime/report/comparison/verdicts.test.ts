@@ -115,9 +115,9 @@ describe('a verdict', () => {
 
   it('of plans is unclear exactly if a claim on them is undecided', async () => {
     const verdicts = new Set<unknown>();
-    for (const batch of [1024, 2048, 16_384]) {
+    for (const batch of [1024, 4096, 65_536]) {
       const { comparison, expectations } = await reportOf(
-        `pretrain llama3_8b with parallel(tensor: 8, batch: b) on h100(nodes: if b == 512 then 4 else 5) for 1e12 tokens at batch 512`,
+        `pretrain llama3_8b with parallel(tensor: 8, batch: b) on h100(nodes: if b == 512 then 4 else 8) for 1e12 tokens at batch 512`,
         `vary b = [512, ${batch}]`,
         `expect days[b: 512] < days[b: ${batch}]`,
         `expect days[b: 512] > days[b: ${batch}]`,
