@@ -17,7 +17,7 @@ interface RandomStudy {
   readonly names: readonly string[];
 }
 
-function randomStudy(random: RandomStream, nConditions: number, nSeeds = pick(random, [1, 3, 5])): RandomStudy {
+function randomStudy(random: RandomStream, nConditions: number, nSeeds: number = pick(random, [1, 3, 5])): RandomStudy {
   const names = ['a', 'b', 'c', 'd'].slice(0, 2 + random.integer(3));
   const rows = names.map((name) => {
     const lr = pick(random, [0.002, 0.05, 0.055, 0.1, 0.11, 0.3, 30]);
