@@ -124,7 +124,7 @@ function nearest({ points, target, results }: Training): string {
   const ofMean = best.runs.some((run) => run.isMetOnlyByMean) ? ', for a mean that no worker has' : '';
   const after = `after ${counted(Math.round(meanOf(best, 'steps') ?? 0), 'step')}${ofMean}`;
   if (results.grid.nPoints === 1) return `; it ${changeOf({ points, target }) ?? `is ${value}`} ${after}`;
-  return `; the nearest has ${value} ${after}, with ${quoted(labelsOf([best], results)[0])}`;
+  return `; the nearest has ${value}${best.runs.length > 1 ? ' on average' : ''} ${after}, with ${quoted(labelsOf([best], results)[0])}`;
 }
 
 /** `falls from 2.3 to 0.4`, for the only point. `undefined` if its first value was not stored. */

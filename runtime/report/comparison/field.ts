@@ -2,6 +2,7 @@
 
 import type { Quantity } from '../../api/comparison.ts';
 import { chartPlace } from '../../charts/build/series.ts';
+import { chosenTexts } from '../../charts/drawing/series-looks.ts';
 import { valueHeadings } from '../../charts/drawing/short-labels.ts';
 import { countCombinations } from '../chart-groups.ts';
 import { namingAxes } from '../finished-points.ts';
@@ -15,6 +16,8 @@ export interface Field extends Rivals {
   readonly noun: string;
   /** A candidate has the same name under all conditions. */
   nameOf(point: number): string;
+  /** For a single group of tuned points: `lr = 0.1`. */
+  settingsOf?(point: number): string;
   /** Absent for a single group. */
   readonly layout?: Layout;
 }
@@ -45,7 +48,9 @@ export function createField(results: Results, rivals: Rivals, x?: string): Field
     groups: [...groups.values()],
     noun: groups.size > 1 ? 'candidates' : 'points',
     nameOf: createNames(results, hasRivals ? candidates : conditions),
-    ...(groups.size > 1 && { layout: layoutOf(results, conditions, x) }),
+    ...(groups.size > 1
+      ? { layout: layoutOf(results, conditions, x) }
+      : { settingsOf: (point) => chosenTexts({ chosen: results.chosenAt?.(point) }).join(', ') }),
   };
 }
 

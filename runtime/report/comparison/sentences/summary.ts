@@ -1,15 +1,27 @@
 /** The verdict of a report in a few words, for lists of stored runs. */
-import type { ReportComparison } from '../../../api/comparison.ts';
-import { caveatText, leadWords } from './phrases.ts';
 
-/** `localSgd reaches a loss of 0.79 first`. `undefined` if nothing competes, or no candidate has a result. */
+import type { CriterionRankings, ReportComparison } from '../../../api/comparison.ts';
+import { extent } from '../../../base/numbers/extent.ts';
+import { rounded } from '../../answers/words.ts';
+import { caveatText, criterionText, leadWords } from './phrases.ts';
+
+/** `localSgd reaches a loss of 0.79 first`. `undefined` if there is none. */
 export function verdictSummary({ candidates, criteria: [main] }: ReportComparison): string | undefined {
   const { conditions, nConditions, caveat } = main;
   const isDecided = conditions.some(({ nLeaders, nCandidates }) => nLeaders > 0 && nCandidates > 1);
-  if (candidates.length === 0 || !isDecided || conditions.length < nConditions) return undefined;
+  if (!isDecided || conditions.length < nConditions) return undefined;
+  if (candidates.length === 0) return arrivalRange(main);
   const [winner, ...others] = new Set(conditions.map((condition) => condition.winner));
   if (others.length > 0) return 'the winner depends on the conditions';
   if (winner === undefined) return 'no single winner';
   const [level, ...levels] = new Set(conditions.map((condition) => condition.level));
   return `${winner} ${leadWords(main, levels.length > 0 ? undefined : level)}${caveatText(caveat)}`;
+}
+
+/** Other ranges would repeat the main metric of the run. */
+function arrivalRange(main: CriterionRankings): string | undefined {
+  const [{ ranking, level, nCandidates }] = main.conditions;
+  if (main.form !== 'arrival' || ranking.length < nCandidates) return undefined;
+  const ends = extent(ranking.flatMap(({ value }) => value ?? [])).map((value) => rounded(value, main.quantity.unit));
+  return `${criterionText(main, level)}: within ${ends.join(' to ')}`;
 }
