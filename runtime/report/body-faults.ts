@@ -23,7 +23,9 @@ export function withLineOfFault(record: RunRecord, bodies: readonly BodyPlaces[]
 /** The first fault at each statement. */
 export function faultsOf({ finished }: Results): readonly BodyFault[] {
   const first = new Map<string, BodyFault>();
-  for (const fault of finished.flatMap((record) => record?.fault ?? [])) {
+  for (const record of finished) {
+    const fault = record?.fault;
+    if (!fault) continue;
     const key = `${fault.category} ${fault.kind} ${fault.statement}`;
     if (!first.has(key)) first.set(key, fault);
   }

@@ -132,6 +132,8 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
   const isTraining = isOperation('train', experiment.run);
   const outcomes = new Map<RunRecord, Outcome>();
   const outcomeOf: Results['outcomeOf'] = (record) => {
+    // Only the condition of `until` takes time to evaluate.
+    if (!until) return outcomeOfRun(record, until, () => false);
     const outcome =
       outcomes.get(record) ??
       outcomeOfRun(

@@ -17,6 +17,7 @@ export function withBusiestLink(
   results: Results,
   points: readonly FinishedPoint[],
 ): Answer | undefined {
+  if (!points.some(({ runs }) => runs.some(({ busiestLink }) => busiestLink))) return answer;
   const { point, run } = points
     .flatMap((one) => one.runs.map((record) => ({ point: one, run: record })))
     .reduce((a, b) => (severityOf(b.run) > severityOf(a.run) ? b : a));

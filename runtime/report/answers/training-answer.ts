@@ -13,6 +13,7 @@ import type { Comparison } from '../comparison/compare.ts';
 import { describeComparison, describeStandings, subjectOf } from '../comparison/sentences/describe.ts';
 import { shortfallClauses } from '../comparison/sentences/one-ranking.ts';
 import { goalText, valueTexts, withCaveat } from '../comparison/sentences/phrases.ts';
+import { areEqual } from '../comparison/verdict.ts';
 import { type FinishedPoint, labelsOf, meanOf, type RankedPoint, ranked } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { shownAsOf } from '../shown-units.ts';
@@ -50,8 +51,15 @@ export function trainingAnswer(
   const drawn = { ...training, target: shown(drawnTarget(experiment) ?? training.target) };
   if (finding.statement) return composeAnswer([...problems, finding.statement], { isWarning });
   if (results.grid.nPoints > 1) return composeAnswer([...problems, ...lastValues(drawn, finding)], { isWarning });
-  // The warning about a risen loss has its first and last value.
-  return composeAnswer([...problems, !risen && singleRun(drawn, finding.comparison?.main.caveat)], { isWarning });
+  const single = singleRun(drawn, finding.comparison?.main.caveat);
+  if (!risen || !single) return composeAnswer([...problems, single], { isWarning });
+  // A rise from the start has the first and the last value already.
+  const isNew =
+    risen.data?.metric !== single.data?.metric ||
+    !areEqual(Number(risen.data?.from), Number(single.data?.first ?? risen.data?.from));
+  return composeAnswer([...problems, isNew && { ...single, data: { ...single.data, continuesAnswer: true } }], {
+    isWarning,
+  });
 }
 
 const nRunsOf = (points: readonly FinishedPoint[]): number => points.reduce((n, { runs }) => n + runs.length, 0);

@@ -1,6 +1,7 @@
 /** The field of a comparison: the points that meet under each condition, and their names. */
 
 import type { Quantity } from '../../api/comparison.ts';
+import { toAxisValue } from '../../base/expr/axis-values.ts';
 import { chartPlace } from '../../charts/build/series.ts';
 import { chosenTexts } from '../../charts/drawing/series-looks.ts';
 import { valueHeadings } from '../../charts/drawing/short-labels.ts';
@@ -56,7 +57,7 @@ export function createField(results: Results, rivals: Rivals, x?: string): Field
 
 /** The first point with each combination of these axes. */
 function distinctPoints({ grid }: Results, axes: readonly string[]): readonly number[] {
-  const keyOf = grid.keyBy(axes);
+  const keyOf = axes.length < grid.axes.length ? grid.keyBy(axes) : (point: number) => point;
   const isSeen = new Uint8Array(grid.nPoints);
   const points: number[] = [];
   for (let point = 0; point < grid.nPoints; point++) {
@@ -105,7 +106,7 @@ function createNames(results: Results, axes: readonly string[]): (point: number)
           return results.describePoint(point, new Set([name])).slice(isClear ? `${name} = `.length : 0);
         };
       }
-      const places = distinctPoints(results, [name]).map(placeAt);
+      const places = grid.valuesOf(name).map((value) => chartPlace(toAxisValue(value)) ?? '');
       const headings = valueHeadings({ label: name, unit }, places);
       const labels = new Map(places.map((place, i) => [place, headings[i]]));
       return (point) => labels.get(placeAt(point)) ?? '';
@@ -114,8 +115,11 @@ function createNames(results: Results, axes: readonly string[]): (point: number)
   const names = new Map<number, string>();
   return (point) => {
     const key = keyOf(point);
-    const name = names.get(key) ?? parts.flatMap((part) => part(point) || []).join(', ');
-    names.set(key, name);
+    let name = names.get(key);
+    if (name === undefined) {
+      name = parts.flatMap((part) => part(point) || []).join(', ');
+      names.set(key, name);
+    }
     return name;
   };
 }
@@ -135,6 +139,7 @@ function layoutOf(results: Results, conditions: readonly string[], x: string | u
         grid.valuesOf(b).length - grid.valuesOf(a).length ||
         (a < b ? -1 : 1),
     );
+  const isOrdered = isNumeric(name, results);
   const nPositions = grid.valuesOf(name).length;
   const follows = (axis: string): boolean =>
     grid.companions(name).includes(axis) && countCombinations(grid, [name, axis]) === nPositions;
@@ -142,7 +147,10 @@ function layoutOf(results: Results, conditions: readonly string[], x: string | u
   return {
     along: { label: name, unit, ...(shownAs && { shownAs }) },
     sectionAxes,
-    positionOf: (point) => chartPlace(axisValueAt(grid, point, name)) ?? '',
+    positionOf(point) {
+      const value = axisValueAt(grid, point, name);
+      return isOrdered ? Number(value) : String(value);
+    },
     sectionOf: createNames(results, sectionAxes),
   };
 }

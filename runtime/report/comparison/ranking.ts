@@ -14,6 +14,8 @@ export interface Ranking {
   readonly entries: readonly Entry[];
   /** 0 if every candidate has a shortfall. */
   readonly nLeaders: number;
+  /** Whether the leaders may differ, unlike tied ones. */
+  readonly isUnclear: boolean;
   /** For a target or an arrival: what the candidates have to reach. */
   readonly level?: number;
 }
@@ -34,21 +36,27 @@ export function rank(given: readonly Entry[], better: Direction, compare = compa
   const sign = better === 'lower' ? 1 : -1;
   const sorted = given.toSorted(
     ({ score: a }, { score: b }) =>
-      classOf(a) - classOf(b) ||
-      (b.nReached ?? 0) - (a.nReached ?? 0) ||
+      ((a.shortfall || b.shortfall) && byShortfall(a, b)) ||
       sign * compareWithinRounding(a.value, b.value) ||
       bySeeds(a, b),
   );
   const [first] = sorted;
-  if (!first || first.score.shortfall) return { entries: sorted, nLeaders: 0 };
-  const leaders: Entry[] = [];
+  if (!first || first.score.shortfall) return { entries: sorted, nLeaders: 0, isUnclear: false };
+  const leaders = [first];
   const beaten: Entry[] = [];
-  for (const entry of sorted)
-    (entry !== first && compare(first, entry).verdict === 'better' ? beaten : leaders).push(entry);
-  return { entries: leaders.concat(beaten), nLeaders: leaders.length };
+  let isUnclear = false;
+  for (let i = 1; i < sorted.length; i++) {
+    const { verdict } = compare(first, sorted[i]);
+    (verdict === 'better' ? beaten : leaders).push(sorted[i]);
+    isUnclear ||= verdict === 'unclear';
+  }
+  const isInOrder = leaders.at(-1) === sorted[leaders.length - 1];
+  return { entries: isInOrder ? sorted : leaders.concat(beaten), nLeaders: leaders.length, isUnclear };
 }
 
 const classOf = ({ shortfall }: Score): number => (shortfall ? SHORTFALLS.indexOf(shortfall) : -1);
+
+const byShortfall = (a: Score, b: Score): number => classOf(a) - classOf(b) || (b.nReached ?? 0) - (a.nReached ?? 0);
 
 /** Equal means can have different verdicts against a third candidate, so the order of the file must not choose among them. */
 function bySeeds(a: Score, b: Score): number {

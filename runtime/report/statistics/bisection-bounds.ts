@@ -24,6 +24,7 @@ export function createBoundFinder(
   results: Results,
 ): (point: number) => Readonly<Record<string, Bound>> | undefined {
   const dependent = exprs.filter(([, expr]) => readsBisection(expr, results));
+  if (dependent.length === 0) return () => undefined;
   return (point) => {
     const bounds = dependent.flatMap(([name, expr]) => {
       const bound = boundAt(results.quantities.resolve(expr), point, results);

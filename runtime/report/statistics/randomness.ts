@@ -63,6 +63,7 @@ export function isRandomMetric(experiment: Experiment, record: SummaryRecord, na
   const { run, computed, columns, derived, metrics } = experiment;
   if (record.randomMetrics?.length === 0 || !operationOf(run).isRandom) return false;
   const metric = withoutRaw(name);
+  if (record.randomMetrics?.includes(metric)) return !traitsOf(metric, experiment).isOfNetwork;
   const isRandom = (other: string): boolean => isRandomMetric(experiment, record, other);
   const onCurve = parseCurveValueName(metric);
   if (onCurve) return isRandom(onCurve.metric) || isRandom(onCurve.axis);

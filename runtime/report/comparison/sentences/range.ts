@@ -2,7 +2,7 @@
 import type { Note } from '../../../api/note.ts';
 import { answerNote } from '../../../base/notes/note.ts';
 import { counted } from '../../answers/words.ts';
-import { isUnclear, type Standings } from '../compare.ts';
+import type { Standings } from '../compare.ts';
 import { isComplete, type Ranking } from '../ranking.ts';
 import { rankingSentence, shortfallClauses } from './one-ranking.ts';
 import { atMost, criterionText, nameOf, valueTexts } from './phrases.ts';
@@ -16,7 +16,7 @@ export function rangeSentence(ranking: Ranking, standings: Standings): Note {
   const [best, last] = valueTexts(ends, criterion).map(
     (value, i) => `${atMost([ends[i]])}${value} with ${nameOf(ends[i], standings)}`,
   );
-  const tie = isUnclear(ranking, standings) ? 'not clearly different from' : 'tied with';
+  const tie = ranking.isUnclear ? 'not clearly different from' : 'tied with';
   const tied =
     nLeaders > 1 ? ` (${tie} ${nLeaders === 2 ? nameOf(entries[1], standings) : counted(nLeaders - 1, 'other')})` : '';
   const [from, to] = criterion.better === 'lower' ? [best + tied, last] : [last, best + tied];
