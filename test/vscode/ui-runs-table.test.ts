@@ -19,6 +19,13 @@ const tune = (optimizer: string, batch = 16, steps = '60'): string => `experimen
 `;
 const heavy = (beta: number): string =>
   `${tune('heavy(lr: 0.3)')}\noptimizer heavy(lr: real) {\n  state m = 0\n  m = ${beta} * m + gradient\n  x = x - lr * m\n}\n`;
+const overNetwork = (latency: string): string => `experiment overNetwork {
+  train softmaxRegression(digits, batch: 8) with method
+    across workers(8, compressor: comp, errorFeedback: true, computeTime: 50 ms, gradient: 10 MB)
+    on switched(8, bandwidth: 100 Mbps, latency: ${latency}) using ring for 160 steps
+  vary (method, comp) = [(sgd(0.5), uncompressed), (localSgd(0.5, period: 8), uncompressed), (sgd(0.5), topK(1%))]
+}
+`;
 const GRID = ['momentum', 'adam'].flatMap((name) =>
   [0.03, 0.1, 0.3].flatMap((lr) => [16, 64].map((batch) => ({ name, lr, batch }))),
 );
@@ -189,12 +196,12 @@ describe('the table of runs', () => {
     const compared = await frameWith('text=4 points with 3 seeds each');
     assert.equal(await compared.getByRole('button', { name: 'Run again' }).count(), 0);
     assert.equal(await page.locator('.tab', { hasText: 'tune compared' }).count(), 1);
-    await frameWith('text=/The lowest mean loss/');
+    await frameWith('text=/lowest loss|last loss/');
     await workbench.shoot('table-2-compared');
     await reload(/from[\\"]+:[\\"]+compared/, /selected[\\"]+:\[[^\]]{48}/);
     await table.getByText('4 selected').waitFor();
     await page.locator('.tab', { hasText: 'tune compared' }).click();
-    const panel = await frameWith('text=/The lowest mean loss/');
+    const panel = await frameWith('text=/lowest loss|last loss/');
     await panel.locator('.figures tbody button').first().click();
     await panel.locator('.point .chart').first().waitFor();
     await workbench.shoot('table-3-point');
@@ -298,5 +305,23 @@ describe('the table of runs', () => {
     await hasRows(200);
     await table.getByLabel('Filter').fill('damaged');
     await hasRows(1);
+  });
+
+  it('says who reaches the loss first, and what a lower latency does to each method', async () => {
+    await run(overNetwork('20 ms'));
+    await frameWith('text=/localSgd, uncompressed reaches a loss of .* first, .*one seed/');
+    await workbench.shoot('verdict');
+    await run(overNetwork('2 ms'));
+    await workbench.command('Syncline: Show Table of Runs');
+    await findTable();
+    await table.locator('input[placeholder^="Filter, such as"]').fill('overNetwork');
+    await hasRows(2);
+    await table.getByText(/^sgd, topK reaches a loss of /).waitFor();
+    await unselect();
+    await table.getByLabel('Select all').check();
+    await workbench.shoot('verdict-table');
+    await press('Compare');
+    await frameWith('text=/the total time falls from .* Now sgd, topK reaches .* instead of localSgd/');
+    await workbench.shoot('verdict-compared');
   });
 });

@@ -191,7 +191,7 @@ describe('tasks of new users', () => {
 
   it('writes a method, and sees who arrives first', async () => {
     await runTemplate('My own method', 'optimizer mine');
-    await answer(/reaches a loss of 0.7 first, after \d+ steps/).waitFor();
+    await answer(/reaches a loss of 0.7 in the fewest steps, after \d+ steps/).waitFor();
     await panel.locator('.legend-item', { hasText: 'target 0.7' }).waitFor();
   });
 

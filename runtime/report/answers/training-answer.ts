@@ -1,6 +1,5 @@
 /** The answer of a training: which runs reached their target and who was first, which diverged, or how they ended. */
 
-import type { Caveat } from '../../api/comparison.ts';
 import type { Note } from '../../api/note.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { Answer } from '../../api/report.ts';
@@ -51,15 +50,21 @@ export function trainingAnswer(
   const drawn = { ...training, target: shown(drawnTarget(experiment) ?? training.target) };
   if (finding.statement) return composeAnswer([...problems, finding.statement], { isWarning });
   if (results.grid.nPoints > 1) return composeAnswer([...problems, ...lastValues(drawn, finding)], { isWarning });
-  const single = singleRun(drawn, finding.comparison?.main.caveat);
-  if (!risen || !single) return composeAnswer([...problems, single], { isWarning });
-  // A rise from the start has the first and the last value already.
-  const isNew =
-    risen.data?.metric !== single.data?.metric ||
-    !areEqual(Number(risen.data?.from), Number(single.data?.first ?? risen.data?.from));
-  return composeAnswer([...problems, isNew && { ...single, data: { ...single.data, continuesAnswer: true } }], {
+  const caveat = finding.comparison?.main.caveat;
+  const single = singleRun(drawn);
+  if (!risen || !single) return composeAnswer([...problems, single && withCaveat(single, caveat)], { isWarning });
+  return composeAnswer([divergence(training), withCaveat(risen, caveat), besideRise(risen, single, drawn.target)], {
     isWarning,
   });
+}
+
+/** What the sentence about a risen loss leaves out: the start of a run that fell at first, or the metric of the chart. */
+function besideRise(risen: Note, single: Note, { metric, unit }: Target): Note | undefined {
+  const data = { ...single.data, continuesAnswer: true };
+  if (risen.data?.metric !== metric) return { ...single, data };
+  const first = single.data?.first;
+  if (typeof first !== 'number' || areEqual(Number(risen.data.from), first)) return undefined;
+  return { ...single, text: `It began at ${rounded(first, unit)}.`, data };
 }
 
 const nRunsOf = (points: readonly FinishedPoint[]): number => points.reduce((n, { runs }) => n + runs.length, 0);
@@ -154,7 +159,7 @@ function firstValueOf({ runs }: FinishedPoint, metric: string): number | undefin
 
 const LAST_VALUES = 'training/last-values';
 
-function singleRun(training: Training, caveat: Caveat | undefined): Note | undefined {
+function singleRun(training: Training): Note | undefined {
   const { metric, unit } = training.target;
   const [point] = rankedBy(metric, 'low', training);
   if (!point) return undefined;
@@ -165,7 +170,7 @@ function singleRun(training: Training, caveat: Caveat | undefined): Note | undef
   const change = changeOf(training);
   const text = `The ${metric} ${change ? `${change} over` : `is ${rounded(value, unit)} after`} ${length}${seeds}.`;
   const first = firstValueOf(point, metric);
-  return withCaveat(answerNote(LAST_VALUES, text, { metric, value, ...(first !== undefined && { first }) }), caveat);
+  return answerNote(LAST_VALUES, text, { metric, value, ...(first !== undefined && { first }) });
 }
 
 /** The verdict. If that is only about arrivals, a description adds the final values. */

@@ -13,7 +13,7 @@ describe('the answer in a terminal', () => {
     const environment = { colors: false, stdout: {} } as Environment;
     for (const format of [formatReport, formatCharts]) {
       const text = format({ report, skipped: [] }, environment);
-      assert.match(text.split('\n')[1], /^The loss is \S+ after 3 steps\.$/);
+      assert.match(text.split('\n')[1], /^The loss falls from 0.5 to 0.00781 over 3 steps and 12 ns\.$/);
       assert.match(text, /^note: The busiest link is .+ of the time\.$/m);
     }
   });

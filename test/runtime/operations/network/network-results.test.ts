@@ -102,7 +102,7 @@ describe('charts of networks', () => {
       'chart network()',
       'chart line(x: size, y: time, series: alg, facet: n)',
     );
-    assert.equal(answer?.text, '`direct` is fastest at every size, for every n.');
+    assert.equal(answer?.text, '`direct` is fastest at every n and size, by a factor of 3 to 7 over the next.');
   });
 
   it('draw each network once, on its grid, with switches at the ends of their rows', async () => {
