@@ -77,8 +77,10 @@ describe('syncline report', () => {
       const bare = await reports(`${RELEASED}/run-all.jsonl`);
       assert.match(bare.stderr, /add --from FILE.syncline/);
       for (const [r, { rows, charts, expectations }] of old.entries()) {
-        // Version 0.1.0 did not state which values of an axis are better.
-        const drawn = JSON.stringify(whole.found[r].charts, (key, value) => (key === 'better' ? undefined : value));
+        // Version 0.1.0 did not state which values of an axis are better, and stored no sentences.
+        const drawn = JSON.stringify(whole.found[r].charts, (key, value) =>
+          key === 'better' || key === 'sentences' ? undefined : value,
+        );
         if (charts.length > 0) assert.deepEqual(JSON.parse(drawn), charts);
         // The message contains the measured value and the value that it was compared with.
         const withoutLimit = (claim: { detail: string }) => ({

@@ -95,7 +95,7 @@ topology bad = fromFile("./${title}.json")
   it('prints no charts into a pipe, unless they are requested', () =>
     inFolder({ 'rings.syncline': FILE }, async ({ call }) => {
       const { stdout } = await call(['run', 'rings.syncline']);
-      assert.match(stdout, /^rings\nThe time ranges from 99.2 µs with 1 MiB, n = 4 to .*\n┌/);
+      assert.match(stdout, /^rings\nn = 4 and n = 8 differ by at most 1 % in their busBandwidth at every size\.\n┌/);
       assert.match(headOf(stdout) ?? '', /timeLowerBound/);
       const charts = (await call(['run', 'rings.syncline', '--format', 'charts'])).stdout;
       assert.match(charts, /a n = 4 {3}b n = 8\n\n✓ efficiency > 0\.4/);

@@ -314,7 +314,7 @@ describe('the table of runs', () => {
     await run(overNetwork('2 ms'));
     await workbench.command('Syncline: Show Table of Runs');
     await findTable();
-    await table.locator('input[placeholder^="Filter, such as"]').fill('overNetwork');
+    await table.getByLabel('Filter').fill('overNetwork');
     await hasRows(2);
     await table.getByText(/^sgd, topK reaches a loss of /).waitFor();
     await unselect();
