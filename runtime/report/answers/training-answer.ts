@@ -8,6 +8,7 @@ import { answerNote, warningNote } from '../../base/notes/note.ts';
 import { extent } from '../../base/numbers/extent.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
 import { withCommas } from '../../base/units/format.ts';
+import { hasChartOverSteps } from '../chart-samples.ts';
 import type { Comparison } from '../comparison/compare.ts';
 import { describeComparison, describeStandings, subjectOf } from '../comparison/sentences/describe.ts';
 import { shortfallClauses } from '../comparison/sentences/one-ranking.ts';
@@ -189,11 +190,15 @@ function lastValues(training: Training, { comparison, isOfChart }: Finding): rea
   const isOfFinal = ({ data }: Note): boolean => data?.subject === subjectOf(final);
   const untold = verdict.some(isOfFinal) ? undefined : describeStandings(final);
   const notes: readonly Note[] = untold ? [...verdict, { ...untold, role: 'description' }] : verdict;
-  if (isOfChart) return notes;
+  const hasOwnCode = comparison.bestCode || final.field.layout || hasChartOverSteps(training.experiment);
+  if (isOfChart && hasOwnCode) return notes;
   const [lowest, highest] = extent(
     final.rankings.flatMap(({ entries, nLeaders }) => (nLeaders > 0 ? entries[0].score.value : [])),
   );
-  const data = { metric, value: best === 'high' ? highest : lowest };
+  const data = {
+    metric: final.criterion.quantity.label,
+    value: final.criterion.better === 'higher' ? highest : lowest,
+  };
   return notes.map((note) =>
     isOfFinal(note) ? { ...note, code: LAST_VALUES, data: { ...note.data, ...data } } : note,
   );
