@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { comparedRuns, runOfPoint } from '../../client/history/compared-runs.ts';
 import { joinReports } from '../../client/history/join-reports.ts';
@@ -209,11 +210,10 @@ describe('the answer of compared runs', () => {
         (text) => `experiment study { ${text} }`,
       );
       const { reported } = await compare(project, ...texts);
-      const stored = [];
-      for (const { row } of reported) {
-        const { stdout } = await project.call(['runs', 'show', row.id, '--format', 'jsonl']);
-        stored.push({ row, ...readResults(stdout, row.file)[0] });
-      }
+      const stored = reported.map(({ row }) => ({
+        row,
+        ...readResults(readFileSync(project.store.fileOf(row.id, 'jsonl'), 'utf8'), row.file)[0],
+      }));
       const sweep = await reportOf(
         line('rule', 'pace'),
         'vary (rule, pace) = [(sgd(0.1), 1 s), (momentum(0.2, 0.1), 4 s)]',

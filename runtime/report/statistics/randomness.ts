@@ -3,7 +3,7 @@
 import type { Expr } from '../../api/expr.ts';
 import { linkMetricsIn } from '../../api/link-metrics.ts';
 import type { AllReduceMetric, StepMetric } from '../../api/metrics.ts';
-import { isOperation, operationOf, stopConditionOf } from '../../api/operations.ts';
+import { isOperation, operationOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { CURVE_VALUE, parseCurveValueName } from '../../base/expr/curve-value.ts';
@@ -61,7 +61,7 @@ export function anyDependsOnSeed(
 /** The same for one metric of one run. */
 export function isRandomMetric(experiment: Experiment, record: SummaryRecord, name: string): boolean {
   const { run, computed, columns, derived, metrics } = experiment;
-  if (record.randomMetrics?.length === 0 || !operationOf(run).isRandom) return false;
+  if (isOperation('train', run) ? !record.randomMetrics?.length : !operationOf(run).isRandom) return false;
   const metric = withoutRaw(name);
   if (record.randomMetrics?.includes(metric)) return !traitsOf(metric, experiment).isOfNetwork;
   const isRandom = (other: string): boolean => isRandomMetric(experiment, record, other);
@@ -79,9 +79,7 @@ export function isRandomMetric(experiment: Experiment, record: SummaryRecord, na
     const isHashed = record.collisions !== undefined || isOperation('step', run);
     return isHashed && !INDEPENDENT_OF_ROUTES.has(metric);
   }
-  const { randomMetrics } = record;
-  // Older results get the most common case: random batches, and constant times.
-  if (!randomMetrics) return !traits.isCumulative || Boolean(stopConditionOf(run));
-  if (derived.some((one) => one.name === metric)) return randomMetrics.length > 0;
+  const { randomMetrics = [] } = record;
+  if (derived.some((one) => one.name === metric)) return true;
   return randomMetrics.includes(linkMetricsIn([{ name: metric }])[0]?.fn ?? metric);
 }
