@@ -10,7 +10,7 @@ export function verdictSummary({ candidates, criteria: [main] }: ReportCompariso
   const { conditions, nConditions, caveat } = main;
   const isDecided = conditions.some(({ nLeaders, nCandidates }) => nLeaders > 0 && nCandidates > 1);
   if (!isDecided || conditions.length < nConditions) return undefined;
-  if (candidates.length === 0) return arrivalRange(main);
+  if (candidates.length === 0) return rangeOfTimes(main);
   const [winner, ...others] = new Set(conditions.map((condition) => condition.winner));
   if (others.length > 0) return 'the winner depends on the conditions';
   if (winner === undefined) return 'no single winner';
@@ -19,9 +19,9 @@ export function verdictSummary({ candidates, criteria: [main] }: ReportCompariso
 }
 
 /** Other ranges would repeat the main metric of the run. */
-function arrivalRange(main: CriterionRankings): string | undefined {
+function rangeOfTimes(main: CriterionRankings): string | undefined {
   const [{ ranking, level, nCandidates }] = main.conditions;
-  if (main.form !== 'arrival' || ranking.length < nCandidates) return undefined;
+  if (!['arrival', 'total'].includes(main.form) || ranking.length < nCandidates) return undefined;
   const ends = extent(ranking.flatMap(({ value }) => value ?? [])).map((value) => rounded(value, main.quantity.unit));
-  return `${criterionText(main, level)}: within ${ends.join(' to ')}`;
+  return `${criterionText(main, level)}: ${main.form === 'arrival' ? 'within ' : ''}${ends.join(' to ')}`;
 }

@@ -25,9 +25,9 @@ export function criterionOfColumn(runs: readonly StoredRun[], label: string | un
 
 /** The criterion that the runs' own comparisons share, or else the column `fallback`. */
 export function commonCriterion(runs: readonly StoredRun[], fallback: string | undefined): Criterion | undefined {
-  // An arrival depends on the other candidates of its run.
+  // Whether times decide depends on the other points of a run.
   const [first, ...others] = runs.flatMap(
-    ({ report }) => report.comparison?.criteria.find(({ form }) => form !== 'arrival') ?? [],
+    ({ report }) => report.comparison?.criteria.find(({ form }) => form !== 'arrival' && form !== 'total') ?? [],
   );
   const isShared =
     first && others.every(({ form, quantity }) => form === first.form && quantity.label === first.quantity.label);
