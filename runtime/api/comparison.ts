@@ -53,7 +53,7 @@ export interface RankedCandidate {
   readonly axes: Readonly<Record<string, AxisValue>>;
   /** The mean over the seeds. A miss enters with its cost, as a lower bound. */
   readonly value: number | null;
-  /** For an arrival between two stored samples: the earlier one. `value` is the later one. */
+  /** For an arrival at a step that was not stored: a sample before it. `value` is then an upper bound. */
   readonly earliest?: number;
   readonly shortfall?: Shortfall;
   /** Absent for the first candidate. */

@@ -18,7 +18,7 @@ fn clamped(t: real) = if t < 0 then 0 else t
 fn change(a: vector, b: vector) = a - b
 `;
 const inOptimizer = (lines: string): string =>
-  `${HELPERS}optimizer o(_k: count = 8, _on: boolean = false) {\nx = x - 0.1 * average(gradientAt(x))\n${lines}\n}${train('o across workers(4) for 40 steps')}`;
+  `${HELPERS}optimizer o(_k: count = 8, _on: boolean = false) {\nx = average(x) - 0.1 * gradientAt(x)\n${lines}\n}${train('o across workers(4) for 40 steps')}`;
 
 describe('conditions on `step`', () => {
   it('get their parentheses', () =>

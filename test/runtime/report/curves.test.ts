@@ -193,7 +193,9 @@ describe('a sentence', () => {
     for (let i = 0; i < cases(60) || (seen.size < 3 && i < 200); i++) {
       const x = pick(random, ['step', 'epochs', 'wallClock', 'communicationRounds', 'bytesUploaded']);
       const study = [
-        `train leastSquares(gaussianRegression(samples: 60, features: 3, noise: ${i % 2}), batch: 4) with sgd(lr) across workers(2, computeTime: exponential(1 s)) for ${pick(random, ['47 steps', '230 steps', '90 s', '9 epochs'])}`,
+        `train leastSquares(gaussianRegression(samples: 60, features: 3, noise: ${i % 2}), batch: 4) with sgd(lr) across workers(2, computeTime: exponential(1 s)) for k * ${pick(random, ['47 steps', '230 steps', '90 s', '9 epochs'])}`,
+        // Arrivals decide only among runs of different lengths.
+        `let k = if lr > 0.11 then 1 else ${i % 4 === 0 ? 1 : 2}`,
         `vary lr = [${pick(random, [0.005, 0.02, 0.1])}, ${pick(random, [0.12, 0.3, 0.5])}]`,
         `repeat ${pick(random, [1, 1, 4])}`,
         `seed ${i}`,

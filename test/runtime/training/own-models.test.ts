@@ -59,7 +59,7 @@ describe('metrics of the own models of workers', () => {
       experiment own { train bowls with personal(0.1, 0.1, 5) across workers(8) for 20 steps }`);
     assertNear(Number(rows[0].ownLoss), 0.08607579, 'ownLoss', 1e-8);
     assert.ok(Number(rows[0].worstOwnLoss) > Number(rows[0].ownLoss));
-    assert.match(answer?.text ?? '', /The ownLoss is 0\.0861 after 20 steps/);
+    assert.match(answer?.text ?? '', /The ownLoss falls from 1\.96 to 0\.0861 over 20 steps/);
     assert.match(charts[0].title, /^ownLoss/);
   });
 

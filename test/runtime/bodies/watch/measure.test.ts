@@ -243,6 +243,6 @@ describe('a failure in a body', () => {
       'optimizer mine { x = x - 0.1 * gradientAt(x)  if step == 99 { x = average(x) } }',
       `${TRAIN} for 40 steps`,
     );
-    assert.match(`${silent.report.answer?.text} ${silent.report.notes}`, /^The loss is .* never communicated/);
+    assert.match(`${silent.report.answer?.text} ${silent.report.notes}`, /^The loss falls .* never communicated/);
   });
 });
