@@ -259,7 +259,7 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
   };
 }
 
-const metricAtEnd: FigureOf = ({ metrics }, metric) =>
+export const metricAtEnd: FigureOf = ({ metrics }, metric) =>
   metrics[metric] ?? (metric === 'wallClock' ? metrics.elapsedTime : null);
 
 const rawMetric: FigureOf = ({ metrics }, metric) => metrics[withoutRaw(metric)];

@@ -19,7 +19,7 @@ export function surroundingsOf(parts: Parts): Surroundings {
   return { nWorkers, shape, graph, barrier: team?.barrier, gradientDelay: gradientDelayOf(parts, nWorkers, team) };
 }
 
-/** Whether silent workers are probably a mistake. Without a network, those of a density can be independent chains. */
+/** Whether silent workers are probably a mistake. Without a network, workers that sample a density can be independent chains. */
 export const shouldCommunicate = ({ role }: ProblemFacts, { nWorkers, shape }: Surroundings): boolean =>
   nWorkers > 1 && (shape !== null || role !== 'density');
 
