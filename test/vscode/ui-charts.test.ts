@@ -1,11 +1,11 @@
 /**
- * Opens a file from somebody else: nothing runs until the folder is trusted. Then checks every kind of chart in all
- * kinds of themes and in two widths, with mouse and keyboard, and after a reload of the window.
+ * Opens a file from somebody else: nothing runs until the folder is trusted. Then changes the axes of a chart in
+ * the file, and reloads the window.
  */
 import assert from 'node:assert/strict';
 import { copyFileSync } from 'node:fs';
 import * as path from 'node:path';
-import type { FrameLocator, Locator, Page } from 'playwright-core';
+import type { FrameLocator, Page } from 'playwright-core';
 import { comesUp, type Workbench } from './harness/drive-workbench.ts';
 import { beginScenario } from './harness/scenario.ts';
 import { storedState } from './harness/stored-state.ts';
@@ -81,55 +81,6 @@ describe('charts in the user interface', () => {
     await workbench.shoot('charts-2-heatmap-dark');
   });
 
-  it('the heatmap shows the values of the cell at the pointer, and of the next cells for arrow keys', async () => {
-    const heatmap = panel.locator('.heatmap');
-    const tip = heatmap.locator('.tip');
-    const box = await until('the heatmap is laid out', async () => (await heatmap.boundingBox()) ?? false);
-    await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
-    await tip.waitFor();
-    assert.match((await tip.textContent()) ?? '', /^tau = \d+, mu = 0\.\d+settled: /);
-    await page.mouse.move(box.x + box.width / 2, box.y - 60);
-    await tip.waitFor({ state: 'hidden' });
-    await panel.locator('.chart').first().locator('.tool').last().focus();
-    await page.keyboard.press('Tab');
-    assert.match((await tip.textContent()) ?? '', /^tau = 0, mu = 0\.9settled: /);
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('ArrowRight');
-    assert.match((await tip.textContent()) ?? '', /^tau = 4, mu = 0\.8settled: /);
-    await workbench.shoot('charts-3-cell');
-  });
-
-  it('the table of the heatmap has the same values', async () => {
-    const twin = panel.locator('.twin.cells');
-    await twin.locator('summary').click();
-    // It is filled when it opens.
-    await twin.locator('tbody tr').first().waitFor();
-    assert.equal(await twin.locator('tbody tr').count(), 4);
-    assert.equal(await twin.locator('tbody td').count(), 4 * 6);
-    assert.match((await twin.locator('tbody td').first().textContent()) ?? '', /^0\.0\d+$/);
-    assert.equal(await twin.locator('tbody tr').last().locator('td').last().textContent(), 'no value');
-    await twin.locator('summary').click();
-  });
-
-  it('bars and traces are painted, and rows have their seed', async () => {
-    for (const [index, kind] of [
-      [1, 'Bar'],
-      [2, 'Line'],
-    ] as const) {
-      const chart = panel.locator('.chart').nth(index);
-      await chart.scrollIntoViewIfNeeded();
-      const canvas = chart.locator('.plot canvas');
-      assert.match((await canvas.getAttribute('aria-label')) ?? '', new RegExp(`^${kind} chart of `));
-      assert.ok((await coloursIn(canvas)) > 20);
-      await workbench.shoot(`charts-4-${kind.toLowerCase()}`);
-    }
-    assert.equal(await panel.locator('.figures tbody tr').count(), 4 * 6);
-    await panel.locator('.figures td', { hasText: '±' }).first().waitFor();
-    await panel.getByRole('checkbox', { name: /metrics of each seed/ }).check();
-    assert.equal(await panel.locator('.figures tbody tr').count(), 4 * 6 * 3);
-    assert.ok((await panel.locator('.figures thead th').allTextContents()).includes('seed'));
-  });
-
   it('a change of the axes is drawn at once, and can be written into the file', async () => {
     const chart = panel.locator('.chart').nth(1);
     await chart.locator('.tool[title^="Choose"]').click();
@@ -153,33 +104,8 @@ describe('charts in the user interface', () => {
     });
   });
 
-  it('no column title of the table is cut off', async () => {
-    const table = panel.locator('.figures');
-    await table.scrollIntoViewIfNeeded();
-    const scroller = await table.locator('.scroller').boundingBox();
-    const caption = await table.locator('caption').boundingBox();
-    assert.ok(scroller && caption && caption.width <= scroller.width, JSON.stringify([scroller, caption]));
-  });
-
-  it('follows the theme', async () => {
-    for (const [theme, shot] of [
-      ['Light Modern', 'light'],
-      ['Dark High Contrast', 'high-contrast'],
-    ] as const) {
-      const before = await panel.locator('body').getAttribute('class');
-      await workbench.setTheme(theme);
-      await until('the panel has another theme', async () => {
-        return (await panel.locator('body').getAttribute('class')) !== before;
-      });
-      await panel.locator('h1').scrollIntoViewIfNeeded();
-      await workbench.shoot(`charts-5-${shot}`);
-      await panel.locator('.chart').nth(1).scrollIntoViewIfNeeded();
-      await workbench.shoot(`charts-6-${shot}-bars`);
-    }
-    await workbench.setTheme('Dark Modern');
-  });
-
   it('is restored after a reload, with its date, and can run again', async () => {
+    await panel.getByRole('checkbox', { name: /metrics of each seed/ }).check();
     // The workbench saves the positions of its editors when the window loses the focus, which does not happen in a
     // test.
     await page.evaluate(() => {
@@ -202,12 +128,3 @@ describe('charts in the user interface', () => {
     assert.equal(await page.locator('.tab', { hasText: 'kinds results' }).count(), 1);
   });
 });
-
-/** Number of different colours on a canvas. */
-function coloursIn(canvas: Locator): Promise<number> {
-  return canvas.evaluate((node) => {
-    const { width, height } = node as HTMLCanvasElement;
-    const { data } = (node as HTMLCanvasElement).getContext('2d')!.getImageData(0, 0, width, height);
-    return new Set(new Uint32Array(data.buffer)).size;
-  });
-}

@@ -175,7 +175,7 @@ for (const [where, start] of HOSTS) {
         await checkViews(host, `y = ${y}`, chart);
         await shoot(`${kind.name}-chosen`);
         await chart.getByRole('button', { name: 'Write into the file' }).click();
-        await host.lines.filter({ hasText: new RegExp(`chart\\s.*y:\\s${y}\\b`) }).waitFor();
+        await host.hasLine(new RegExp(`chart\\s.*y:\\s${y}\\b`));
         await checkViews(host, 'writing into the file');
       });
     }
@@ -204,7 +204,7 @@ for (const [where, start] of HOSTS) {
       const latex = await host.save(charts().nth(1).locator('.tool[title^="Save"]'), 'LaTeX source');
       assert.match(latex, /\\begin\{tabular\}.*momentum/s);
       await grid.getByRole('button', { name: 'Write into the file' }).click();
-      await host.lines.filter({ hasText: /yScale:\slog/ }).waitFor();
+      await host.hasLine(/yScale:\slog/);
     });
 
     itIn(where, 1)('draws one colour bar for a grid of heatmaps', async () => {

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { TAKES_SHOTS } from './harness/drive-workbench.ts';
-import { HOSTS, itIn } from './harness/panel-hosts.ts';
+import { type EditorHost, HOSTS, itIn } from './harness/panel-hosts.ts';
 import { storedState } from './harness/stored-state.ts';
 import { until } from './harness/until.ts';
-import { checkViews, closePoint, type PanelHost, press, tableOf } from './harness/use-controls.ts';
+import { checkViews, closePoint, press, tableOf } from './harness/use-controls.ts';
 
 const LONG = `experiment long {
   train net with heavy(lr) across workers(4, computeTime: 20 ms) for 60000 steps
@@ -34,23 +34,10 @@ const SIZES = `experiment sizes {
   chart heatmap(x: size, y: alg, value: time)
 }
 `;
-const CONSENSUS = `experiment consensus {
-  train quadratic(4, 1, noise: 1, start: random) with gossipSgd(lr: 0.05) on ring(6, bandwidth: 1 GB/s) for 10 steps
-  measure trace
-  chart line(x: step, y: consensusError, yScale: log)
-}
-`;
-const HEATMAP = `experiment map {
-  train quadratic(8, 1) with momentum(lr: lr, momentum: mu) for 30 steps
-  vary lr = [0.02, 0.2]
-  vary mu = [0, 0.8]
-  chart heatmap(x: lr, y: mu, value: loss, scale: log)
-}
-`;
 
 for (const [where, start] of HOSTS) {
   describe(`watching runs in the ${where}`, () => {
-    let host: PanelHost;
+    let host: EditorHost;
     const chart = (): Locator => host.panel.locator('.charts .chart').first();
     const runs = (state: string): Locator => host.panel.locator(`.unfinished [data-state=${state}]`);
     const hasEnded = (): Promise<void> => host.panel.locator('.badge[data-state=done]').waitFor();
@@ -175,21 +162,5 @@ for (const [where, start] of HOSTS) {
         if (where === 'playground') await host.page.evaluate('delete performance.now');
       },
     );
-
-    itIn(where, 1)('draws a logarithmic axis that starts at a rounding error', async () => {
-      await host.run(CONSENSUS);
-      await chart().locator('.axis-title.above', { hasText: 'consensusError' }).waitFor();
-      await hasEnded();
-      await checkViews(host, 'the run', chart());
-    });
-
-    itIn(where, 1)('keeps the tools of a heatmap off the title of its colour bar', async () => {
-      await host.run(HEATMAP);
-      await host.panel.locator('.sentence', { hasText: /^4 points/ }).waitFor();
-      const tools = (await chart().locator('.tools').boundingBox())!;
-      const title = (await chart().locator('.colour').boundingBox())!;
-      await shoot('heatmap');
-      assert.ok(tools.y + tools.height <= title.y);
-    });
   });
 }

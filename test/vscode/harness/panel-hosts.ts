@@ -1,3 +1,4 @@
+/** VS Code and the playground as hosts of the results panel. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { Locator } from 'playwright-core';
@@ -6,6 +7,11 @@ import { openPlayground, writeInPlayground } from './playground.ts';
 import { beginScenario } from './scenario.ts';
 import { until } from './until.ts';
 import { type PanelHost, press } from './use-controls.ts';
+
+export interface EditorHost extends PanelHost {
+  /** The lines of the editor. */
+  readonly lines: Locator;
+}
 
 /** The two programs, which show the same page. */
 export const HOSTS = [
@@ -23,7 +29,7 @@ export const runsIn = (where: HostName, turn: number): boolean =>
 export const itIn = (where: HostName, turn: number): ((title: string, test: () => Promise<void>) => unknown) =>
   runsIn(where, turn) ? it : () => {};
 
-export async function inVsCode(): Promise<PanelHost> {
+export async function inVsCode(): Promise<EditorHost> {
   const { page, workbench, workspace } = await beginScenario({ width: 1400, height: 900 });
   const rows = page.locator('.quick-input-widget:visible .monaco-list-row');
   const box = page.locator('.quick-input-widget input.input');
@@ -34,7 +40,9 @@ export async function inVsCode(): Promise<PanelHost> {
     page,
     panel: page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame'),
     lines,
-    problems: page.locator('.notification-toast:has(.codicon-warning, .codicon-error), .squiggly-error'),
+    hasLine: (hasText) => lines.filter({ hasText }).waitFor(),
+    problems: () =>
+      page.locator('.notification-toast:has(.codicon-warning, .codicon-error), .squiggly-error').allTextContents(),
     async run(text) {
       const [, name] = text.split(' ');
       const isNew = name !== shown;
@@ -82,7 +90,7 @@ export async function inVsCode(): Promise<PanelHost> {
   };
 }
 
-export async function inPlayground(): Promise<PanelHost> {
+export async function inPlayground(): Promise<EditorHost> {
   const page = await openPlayground();
   const entries = page.locator('dialog strong');
   const choose = (text: string): Locator => entries.filter({ hasText: text }).first();
@@ -90,7 +98,8 @@ export async function inPlayground(): Promise<PanelHost> {
     page,
     panel: page.frameLocator('iframe[title=Results]'),
     lines: page.locator('.cm-line'),
-    problems: page.locator('.cm-lintRange-error'),
+    hasLine: (hasText) => page.locator('.cm-line', { hasText }).waitFor(),
+    problems: () => page.locator('.cm-lintRange-error').allTextContents(),
     async run(text) {
       await writeInPlayground(page, text);
       await page.locator('#run').click();

@@ -9,20 +9,20 @@ import { until } from './until.ts';
 
 const PLOTS = 'canvas:not(.swatch)';
 
-/** The program around the panel: VS Code or the playground. */
+/** The program around the panel: VS Code, the playground or a plain page. */
 export interface PanelHost {
   readonly page: Page;
-  readonly panel: FrameLocator;
+  readonly panel: FrameLocator | Page;
   /** Replaces the text of the experiment, and starts its run. */
   run(text: string): Promise<void>;
   /** Chooses these entries after a click on a button that saves, and returns the file. */
   save(button: Locator, ...choices: readonly string[]): Promise<string>;
   /** The entries of the list that a button opens. */
   listOf(button: Locator): Promise<readonly string[]>;
-  /** The lines of the editor. */
-  readonly lines: Locator;
+  /** Waits until the text of the experiment has such a line. */
+  hasLine(pattern: RegExp): Promise<unknown>;
   /** Warnings and errors outside of the panel. */
-  readonly problems: Locator;
+  problems(): Promise<readonly string[]>;
 }
 
 /** A click without waiting for frames, for buttons that are used hundreds of times. */
@@ -40,7 +40,7 @@ export async function checkViews(host: PanelHost, after: string, chart?: Locator
     assert.deepEqual(isBusy ? [] : notes, [], after);
     return !isBusy && (await part.locator(PLOTS).evaluateAll(readPlots)).every(({ nColoured }) => nColoured > 15);
   });
-  assert.deepEqual(await host.problems.allTextContents(), [], after);
+  assert.deepEqual(await host.problems(), [], after);
   if (!chart) return;
   const table = await tableOf(chart);
   if (JSON.stringify(table) === compared) return;

@@ -1,0 +1,174 @@
+/** The content and layout of the results panel, in a plain page. */
+import assert from 'node:assert/strict';
+import * as path from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import templates from '../../templates/list.json' with { type: 'json' };
+import { IN_SMALL_WINDOW, openPlainPanel } from './harness/plain-panel.ts';
+import { readPlots } from './harness/read-panel.ts';
+import { until } from './harness/until.ts';
+import { checkViews } from './harness/use-controls.ts';
+
+const CONSENSUS = `experiment consensus {
+  train quadratic(4, 1, noise: 1, start: random) with gossipSgd(lr: 0.05) on ring(6, bandwidth: 1 GB/s) for 10 steps
+  measure trace
+  chart line(x: step, y: consensusError, yScale: log)
+}
+`;
+const HEATMAP = `experiment map {
+  train quadratic(8, 1) with momentum(lr: lr, momentum: mu) for 30 steps
+  vary lr = [0.02, 0.2]
+  vary mu = [0, 0.8]
+  chart heatmap(x: lr, y: mu, value: loss, scale: log)
+}
+`;
+const MANY_WARNINGS = `experiment warned {
+  train softmaxRegression(digits, batch: 16, split: dirichlet) with sgd(lr)
+    across workers(4, corrupted: 25%, attack: signFlip, aggregator: rule) for 2 steps
+  vary rule = [median, trimmedMean(1)]
+  search lr = 0.01 .. 0.16 by *4
+  maximize testAccuracy
+}`;
+
+describe('every kind of chart', () => {
+  let panel: Page;
+
+  before(async () => {
+    const host = await openPlainPanel();
+    await host.runFile('test/fixtures/panel/kinds.syncline');
+    await host.shoot('kinds');
+    ({ panel } = host);
+  });
+
+  it('the heatmap shows the values of the cell at the pointer, and of the next cells for arrow keys', async () => {
+    const heatmap = panel.locator('.heatmap');
+    const tip = heatmap.locator('.tip');
+    const box = await until('the heatmap is laid out', async () => (await heatmap.boundingBox()) ?? false);
+    await panel.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
+    await tip.waitFor();
+    assert.match((await tip.textContent()) ?? '', /^tau = \d+, mu = 0\.\d+settled: /);
+    await panel.mouse.move(box.x + box.width / 2, box.y - 60);
+    await tip.waitFor({ state: 'hidden' });
+    await panel.locator('.chart').first().locator('.tool').last().focus();
+    await panel.keyboard.press('Tab');
+    assert.match((await tip.textContent()) ?? '', /^tau = 0, mu = 0\.9settled: /);
+    await panel.keyboard.press('ArrowDown');
+    await panel.keyboard.press('ArrowRight');
+    assert.match((await tip.textContent()) ?? '', /^tau = 4, mu = 0\.8settled: /);
+  });
+
+  it('the table of the heatmap has the same values', async () => {
+    const twin = panel.locator('.twin.cells');
+    await twin.locator('summary').click();
+    // It is filled when it opens.
+    await twin.locator('tbody tr').first().waitFor();
+    assert.equal(await twin.locator('tbody tr').count(), 4);
+    assert.equal(await twin.locator('tbody td').count(), 4 * 6);
+    assert.match((await twin.locator('tbody td').first().textContent()) ?? '', /^0\.0\d+$/);
+    assert.equal(await twin.locator('tbody tr').last().locator('td').last().textContent(), 'no value');
+    await twin.locator('summary').click();
+  });
+
+  it('bars and traces are painted, and rows have their seed', async () => {
+    for (const [index, kind] of [
+      [1, 'Bar'],
+      [2, 'Line'],
+    ] as const) {
+      const chart = panel.locator('.chart').nth(index);
+      await chart.scrollIntoViewIfNeeded();
+      const canvas = chart.locator('.plot canvas');
+      assert.match((await canvas.getAttribute('aria-label')) ?? '', new RegExp(`^${kind} chart of `));
+      assert.ok((await coloursIn(canvas)) > 20);
+    }
+    assert.equal(await panel.locator('.figures tbody tr').count(), 4 * 6);
+    await panel.locator('.figures td', { hasText: '±' }).first().waitFor();
+    await panel.getByRole('checkbox', { name: /metrics of each seed/ }).check();
+    assert.equal(await panel.locator('.figures tbody tr').count(), 4 * 6 * 3);
+    assert.ok((await panel.locator('.figures thead th').allTextContents()).includes('seed'));
+  });
+
+  it('no column title of the table is cut off', async () => {
+    const table = panel.locator('.figures');
+    await table.scrollIntoViewIfNeeded();
+    const scroller = await table.locator('.scroller').boundingBox();
+    const caption = await table.locator('caption').boundingBox();
+    assert.ok(scroller && caption && caption.width <= scroller.width, JSON.stringify([scroller, caption]));
+  });
+
+  it('is drawn again in each kind of theme', async () => {
+    const plots = () => panel.locator('.chart canvas:not(.swatch)').evaluateAll(readPlots);
+    for (const name of ['vscode-dark', 'vscode-high-contrast']) {
+      const before = await plots();
+      await panel.evaluate((className) => {
+        document.documentElement.dataset.theme = 'dark';
+        document.body.className = className;
+      }, name);
+      await until(`all plots follow ${name}`, async () =>
+        (await plots()).every(({ checksum }, i) => checksum !== before[i].checksum),
+      );
+    }
+  });
+});
+
+describe('the results panel', () => {
+  it('draws a logarithmic axis that starts at a rounding error', async () => {
+    const host = await openPlainPanel();
+    await host.run(CONSENSUS);
+    const chart = host.panel.locator('.chart').first();
+    await chart.locator('.axis-title.above', { hasText: 'consensusError' }).waitFor();
+    await checkViews(host, 'the run', chart);
+  });
+
+  it('keeps the tools of a heatmap off the title of its colour bar', async () => {
+    const { panel, run } = await openPlainPanel(IN_SMALL_WINDOW);
+    await run(HEATMAP);
+    await panel.locator('.sentence', { hasText: /^4 points/ }).waitFor();
+    const chart = panel.locator('.chart').first();
+    const tools = (await chart.locator('.tools').boundingBox())!;
+    const title = (await chart.locator('.colour').boundingBox())!;
+    assert.ok(tools.y + tools.height <= title.y);
+  });
+});
+
+describe('the results in a small panel', () => {
+  let panel: Page;
+
+  for (const file of [...templates.map(({ files }) => `templates/${files[0]}`), 'examples/compare-methods.syncline']) {
+    it(`show the whole first plot of ${file}`, async () => {
+      const host = await openPlainPanel(IN_SMALL_WINDOW);
+      ({ panel } = host);
+      await host.runFile(file);
+      const plot = panel.locator('.chart canvas:not(.swatch)').first();
+      await plot.waitFor();
+      const overflow = await plot.evaluate((node) => node.getBoundingClientRect().bottom + scrollY - innerHeight);
+      await host.shoot(`figure-first-${path.parse(file).name}`);
+      assert.ok(overflow <= 0, `the plot ends ${overflow} px below the window`);
+      assert.ok((await panel.locator('.status').boundingBox())!.height < 30, 'the status has one line');
+    });
+  }
+
+  it('keep the warning visible, fold the details with a count, and have the title once', async () => {
+    assert.doesNotMatch(await panel.locator('.lead').innerText(), /\. /);
+    await panel.locator('header .warnings', { hasText: 'at an end of their range' }).waitFor();
+    assert.deepEqual(await panel.locator('.fold > summary').allTextContents(), ['Search details 12', 'Notes 4']);
+    assert.equal(await panel.locator('.fold[open]').count(), 0);
+    await panel.locator('.notes li', { hasText: 'dense.libsvm' }).waitFor({ state: 'attached' });
+    const titles = await panel.locator('h1, h2:not(.visually-hidden)').allTextContents();
+    assert.deepEqual(titles, [...new Set(titles)]);
+  });
+
+  it('show many warnings without cutting one off', async () => {
+    const host = await openPlainPanel(IN_SMALL_WINDOW);
+    await host.run(MANY_WARNINGS);
+    const warnings = host.panel.locator('header .warnings', { hasText: /optimistic.*corrupted workers/ });
+    assert.equal(await warnings.evaluate((node) => node.scrollHeight - node.clientHeight), 0);
+  });
+});
+
+/** Number of different colours on a canvas. */
+function coloursIn(canvas: Locator): Promise<number> {
+  return canvas.evaluate((node) => {
+    const { width, height } = node as HTMLCanvasElement;
+    const { data } = (node as HTMLCanvasElement).getContext('2d')!.getImageData(0, 0, width, height);
+    return new Set(new Uint32Array(data.buffer)).size;
+  });
+}
