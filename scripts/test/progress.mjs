@@ -52,10 +52,11 @@ export function createProgress(output, elapsed) {
   return {
     onStart: (step) => void running.add(step),
     /** @param {Outcome} outcome */
-    onEnd({ step, state, seconds, results }) {
+    onEnd({ step, state, seconds, cpuSeconds, results }) {
       running.delete(step);
       const verdict = state === 'passed' ? 'ok' : 'FAILED';
-      const line = `${verdict.padEnd(7)} ${step.name.padEnd(24)} ${formatSeconds(seconds).padStart(6)}`;
+      const cpu = cpuSeconds === undefined ? '' : `  CPU ${formatSeconds(cpuSeconds).padStart(5)}`;
+      const line = `${verdict.padEnd(7)} ${step.name.padEnd(24)} ${formatSeconds(seconds).padStart(6)}${cpu}`;
       print(results ? `${line}  ${countsOf(results)}` : line);
     },
     tick() {

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
+import { measureCpuTime } from './cpu-time.mjs';
 
 export const LOGS = 'out/logs';
 /** esbuild and TypeScript are Go programs. With fewer garbage collections, they take a seventh less time. */
@@ -40,6 +41,7 @@ const GOGC = '400';
  * @property {Step} step
  * @property {'passed' | 'failed' | 'left out' | 'not started'} state
  * @property {number} seconds
+ * @property {number} [cpuSeconds] Of all its processes; measured only on Linux.
  * @property {Results} [results]
  * @property {string} [reason] Why it is left out.
  * @property {readonly Failure[]} [unsteady] The failures of the first attempt, if a later one has passed.
@@ -97,11 +99,12 @@ export function runSteps(steps, { onStart, onEnd }) {
 /** @type {(step: Step, command: readonly string[], nAttempts: number) => Promise<Outcome>} */
 async function attempt(step, command, nAttempts) {
   const started = performance.now();
-  const status = await execute(step, command);
+  const { status, cpuSeconds } = await execute(step, command);
   const seconds = (performance.now() - started) / 1000;
   const results = resultsOf(step);
   const hasPassed = status === 0 && (step.results === undefined || (results?.passed ?? 0) > 0);
-  if (hasPassed || nAttempts <= 1) return { step, state: hasPassed ? 'passed' : 'failed', seconds, results };
+  if (hasPassed || nAttempts <= 1)
+    return { step, state: hasPassed ? 'passed' : 'failed', seconds, cpuSeconds, results };
 
   if (step.results) rmSync(step.results, { force: true });
   const finished = Object.entries((step.resumes && results?.finished) || {});
@@ -111,12 +114,13 @@ async function attempt(step, command, nAttempts) {
   return {
     ...next,
     seconds: seconds + next.seconds,
+    cpuSeconds: cpuSeconds === undefined ? undefined : cpuSeconds + (next.cpuSeconds ?? 0),
     results: { failed: 0, ...next.results, passed },
     unsteady: next.state === 'passed' ? failures : undefined,
   };
 }
 
-/** @type {(step: Step, command: readonly string[]) => Promise<number | null>} the exit code */
+/** @type {(step: Step, command: readonly string[]) => Promise<{ status: number | null, cpuSeconds?: number }>} */
 async function execute(step, [file, ...args]) {
   /** @type {NodeJS.ProcessEnv} */
   const env = { GOGC, ...process.env, ...step.env, ...(step.results && { SYNCLINE_RESULTS: step.results }) };
@@ -126,12 +130,13 @@ async function execute(step, [file, ...args]) {
   const child = spawn(file, args, { stdio: ['ignore', output, output], env });
   closeSync(output);
   if (step.niceness && child.pid) os.setPriority(child.pid, Math.min(os.getPriority() + step.niceness, 19));
+  const endMeasurement = measureCpuTime(child.pid);
   try {
     const [status] = await once(child, 'exit');
-    return status;
+    return { status, cpuSeconds: endMeasurement() };
   } catch (error) {
     // The command does not exist.
     appendFileSync(logOf(step), `${error}\n`);
-    return 1;
+    return { status: 1, cpuSeconds: endMeasurement() };
   }
 }

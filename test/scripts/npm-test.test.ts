@@ -1,8 +1,10 @@
 /** The options, the order of steps and the output of `npm test`. */
+
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { createCpuCounter } from '../../scripts/test/cpu-time.mjs';
 import { readOptions } from '../../scripts/test/options.mjs';
 import { createProgress } from '../../scripts/test/progress.mjs';
 import { logOf, type Outcome, runSteps, type Step } from '../../scripts/test/run-steps.mjs';
@@ -112,6 +114,18 @@ describe('the steps of `npm test`', () => {
       const { results } = await run('--fgrep', grep);
       assert.deepEqual([results?.passed, results?.failed], [0, 1]);
     });
+  });
+});
+
+describe('the CPU time of a step', () => {
+  it('includes ended children once, and orphans, but no other process', () => {
+    const count = createCpuCounter(10);
+    const sample = (...processes: number[][]): number =>
+      count(processes.map(([pid, parent, seconds]) => ({ pid, parent, seconds })));
+    assert.equal(sample([5, 11, 4], [10, 1, 1], [11, 10, 2], [20, 1, 100]), 7);
+    assert.equal(sample([5, 1, 12], [10, 1, 1 + 2]), 15);
+    assert.equal(sample([10, 1, 3]), 15);
+    assert.equal(sample([10, 1, 4], [5, 1, 50]), 16);
   });
 });
 
