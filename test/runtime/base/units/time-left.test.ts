@@ -36,8 +36,34 @@ describe('time left', () => {
     const left = createTimeLeft(0);
     left.note(0, { done: 0, total: 3 });
     left.noteUnderway(7000, { runs: 0, mayEndEarly: false });
+    left.noteUnderway(9000, { runs: 2 / 80, mayEndEarly: false });
     left.noteUnderway(12_000, { runs: 5 / 80, mayEndEarly: false });
     assert.equal(left.words(12_000), 'about 4 min left');
+  });
+
+  it('appears only when it is about right, however long the first step takes', () => {
+    for (const delay of [0, 2000, 8000, 24_000, 100_000]) {
+      const left = createTimeLeft(0);
+      left.note(0, { done: 0, total: 1 });
+      const estimates: string[] = [];
+      // The steps after the first take an hour.
+      for (let ms = 1; ms < 150_000; ms += 400) {
+        left.noteUnderway(delay + ms, { runs: ms / 3_600_000, mayEndEarly: false });
+        estimates.push(left.words(delay + ms) ?? '');
+      }
+      const shown = estimates.slice(estimates.findIndex(Boolean));
+      for (const words of shown) assert.match(words, /^about (1 h|5\d min) left$/, `after ${delay} ms`);
+    }
+  });
+
+  it('appears after a minute if each point takes twice as long as the previous one', () => {
+    const left = createTimeLeft(0);
+    const shown = [1, 2, 3, 4, 5, 6].map((done) => {
+      const now = 1000 * (2 ** done - 1);
+      left.note(now, { done, total: 7 });
+      return left.words(now) !== undefined;
+    });
+    assert.equal(shown.indexOf(true), 5);
   });
 
   it('is undefined for a finished run', () => {
