@@ -23,6 +23,11 @@ export interface RunSessionOptions {
     onStop: OnStop,
   ): Promise<unknown>;
   readonly reader: TextReader;
+  /**
+   * Whether another process stores the run. It stops a moment after `cancel`, so its text is read until `start` has
+   * resolved. Otherwise the final view would differ from the stored run.
+   */
+  readonly isFollowed?: boolean;
   /** Called after changes, at most four times per second, and immediately when the run is cancelled. */
   onChange(view: ResultsView): void;
   /** Called if the reader stores the run: at its start, and at the end of a search. */
@@ -60,6 +65,7 @@ export function startRunSession({
   file,
   start,
   reader,
+  isFollowed = false,
   onChange,
   onSettings,
 }: RunSessionOptions): RunSession {
@@ -168,7 +174,7 @@ export function startRunSession({
     wake();
   };
   const onText = (text: string): void => {
-    if (state !== 'running') return;
+    if (state !== 'running' && (isOver || !isFollowed)) return;
     waiting += text;
     if (wakesOnText) wake();
   };
@@ -216,7 +222,7 @@ export function startRunSession({
       state = end;
       abort.abort();
       onChange(view());
-      finish();
+      if (!isFollowed) finish();
     },
   };
 }

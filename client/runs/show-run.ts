@@ -122,6 +122,7 @@ export function showRun(request: WindowRun, run: PastRun, services: RunServices)
     experiment: name,
     file,
     start,
+    isFollowed: followed !== undefined,
     reader: platform.read({
       experiment: planned.plan.experiments[index],
       claimPlaces: planned.places.experiments[index].claims,

@@ -76,7 +76,7 @@ interface Run {
 }
 
 /** The reader waits for `hold` before each answer. */
-function startRun(hold: () => Promise<unknown> = () => setTimeout(0)): Run {
+function startRun(hold: () => Promise<unknown> = () => setTimeout(0), isFollowed = false): Run {
   const seen: ResultsView[] = [];
   const asked: boolean[] = [];
   let handles: Pick<Run, 'send' | 'finish' | 'fail' | 'wasAborted'>;
@@ -100,6 +100,7 @@ function startRun(hold: () => Promise<unknown> = () => setTimeout(0)): Run {
       },
       close: () => {},
     },
+    isFollowed,
     onChange: (view) => seen.push(view),
   });
   const hasRead = (nRows: number) =>
@@ -119,6 +120,17 @@ describe('run session', () => {
       earlier: false,
     });
     session.cancel();
+  });
+
+  it('is cancelled at once, and ends with all that the process of a followed run has stored', async () => {
+    const { session, send, finish } = startRun(undefined, true);
+    send(header);
+    session.cancel();
+    assert.equal(session.view().state, 'cancelled');
+    send(point(0));
+    finish();
+    const { state, report } = await session.ended;
+    assert.deepEqual([state, report?.rows.length], ['cancelled', 1]);
   });
 
   itLong('has a row for every point so far', async () => {
