@@ -77,7 +77,7 @@ export interface EarlierChart {
   readonly model: ChartModel;
 }
 
-/** The state that VS Code keeps while the panel is hidden or the window reloads. */
+/** The state that VS Code keeps while the window reloads. */
 export interface PanelState {
   readonly version: 1;
   /** URI of the source file. */
@@ -123,7 +123,7 @@ export type ToPanel =
 
 export type FromPanel =
   /**
-   * The page is loaded, also after it was hidden. It needs the view, unless `drawsFirst`: it is drawing the one in its
+   * The page is loaded. It needs the view, unless `drawsFirst`: it is drawing the one in its
    * HTML.
    */
   | { readonly type: 'ready'; readonly drawsFirst?: boolean }

@@ -1,6 +1,6 @@
 /**
- * The results panel of one experiment. VS Code destroys the page of a hidden panel and loads it again when it is shown;
- * the page then sends `ready` and receives the latest view.
+ * The results panel of one experiment. Its page stays alive while it is hidden. Whenever VS Code loads the page, the page
+ * sends `ready` and receives the latest view.
  */
 
 import * as vscode from 'vscode';
@@ -65,13 +65,14 @@ export interface ResultsPanel {
   isLive(): boolean;
   /** The last message about what the page has drawn. */
   drawn(): Drawn | undefined;
-  /** Asking for them brings a hidden panel to the front. */
+  /** Asking for them brings the panel to the front if its page is not loaded. */
   readonly charts: ShownCharts;
 }
 
 export function openResultsPanel(options: ResultsPanelOptions, column: vscode.ViewColumn): ResultsPanel {
   const place = { viewColumn: column, preserveFocus: true };
-  return adoptResultsPanel(vscode.window.createWebviewPanel(PANEL_TYPE, options.title, place), options);
+  const panel = vscode.window.createWebviewPanel(PANEL_TYPE, options.title, place, { retainContextWhenHidden: true });
+  return adoptResultsPanel(panel, options);
 }
 
 /** Sets up a new or restored panel. */
@@ -128,9 +129,9 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
     }
   });
   panel.onDidChangeViewState(() => {
-    isUp &&= panel.visible;
-    // VS Code destroys the page of a hidden panel; the next page reports when it is loaded.
-    if (!panel.visible) {
+    // A restored panel of an earlier version loses its page; the next page reports when it is loaded.
+    if (!panel.visible && !panel.options.retainContextWhenHidden) {
+      isUp = false;
       views.unloaded();
       replaying?.cancel();
     }

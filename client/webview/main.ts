@@ -1,6 +1,6 @@
 /**
- * Entry point of the results panel: receives views, draws them, and saves the latest one, because VS Code destroys the
- * page when it is hidden.
+ * Entry point of the results panel: receives views, draws them, and saves the latest one, so that it is restored after a
+ * reload of the window.
  */
 
 import type { ChartModel, PointFailure } from '../../runtime/api/report.ts';

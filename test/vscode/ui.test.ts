@@ -112,7 +112,7 @@ describe('user interface', () => {
   it('runs an experiment by its lens, and shows its results beside the editor', async () => {
     await page.keyboard.press('Control+Home');
     await page.locator('.codelens-decoration a', { hasText: /run/i }).first().click();
-    panel = page.frameLocator('iframe.webview.ready').frameLocator('iframe#active-frame');
+    panel = page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
     await panel.locator('.badge').waitFor();
     await workbench.shoot('4-first-moment');
     await panel.locator('.badge[data-state="done"]').waitFor();
@@ -129,7 +129,7 @@ describe('user interface', () => {
       cells.join(' | '),
     );
     assert.equal(await panel.locator('thead th').count(), cells.length);
-    assert.match((await panel.locator('td.figure').first().getAttribute('title')) ?? '', /^[\d.e-]+ s$/);
+    assert.match((await panel.locator('td.figure').first().getAttribute('title')) ?? '', /^[\d.e-]+ B\/s$/);
   });
 
   it('the chart is painted, in a colour for each line', async () => {
