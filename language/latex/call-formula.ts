@@ -155,6 +155,7 @@ function messageFormula(name: string, args: Arguments, notation: Notation): stri
     case 'average':
       return averageFormula(v, args, notation);
     case 'mix':
+      legend.add(`$${symbol('mixing matrix')}$ is the mixing matrix of the network`);
       return weighted('mixing matrix');
     case 'push':
       legend.add(`$${symbol('push matrix')}$ is the column-stochastic matrix of the network`);

@@ -26,6 +26,22 @@ optimizer feedback(lr: positive, compress: compressor) {
 experiment e { train quadratic([1, 2], noise: 1) with feedback(0.1, topK(50%)) across workers(2) for 2 steps }`;
 
 describe('syncline export --format latex', () => {
+  it('has a letter for the worker, defines the mixing matrix, and only names the procedure of a constant', async () => {
+    const text = `fn root(a: real) {
+      let r = a
+      for k in 1 .. 20 { r = (r + a / r) / 2 }
+      return r
+    }
+    let scale = root(2)
+    optimizer mine(i: positive, w: positive) { x = mix(x) - i * w * scale * gradientAt(x) }`;
+    const box = (await boxOf(text, 'mine')).join('\n');
+    assert.match(box, /on each worker \$c < n\$.*\$W\$ is the mixing matrix.*not shown:} the function root/s);
+    assert.doesNotMatch(box, /\\Function/);
+    const called = (await boxOf(text.replace('* scale', '* scale * root(w)'), 'mine')).join('\n');
+    assert.match(called, /\\Function/);
+    assert.doesNotMatch(called, /not shown/);
+  });
+
   it('prints a method with the index of the worker on local values, and keeps text as text', async () => {
     const lines = await boxOf(EF21, 'feedback');
     assert.equal(lines[2], tex`\caption{EF21 at 5\% \& \textbackslash{}input\{secret\}}`);
