@@ -37,7 +37,6 @@ describe('extension manifest', () => {
     const waysIn = [
       'syncline.diagnoseLog',
       'syncline.diagnoseTraces',
-      'syncline.importTraining',
       'syncline.newExperiment',
       'syncline.openExample',
       'syncline.openReference',
