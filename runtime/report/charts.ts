@@ -11,9 +11,10 @@ import type {
 } from '../api/chart.ts';
 import type { MeasuredRow } from '../api/measurement.ts';
 import type { Chart, ChartArg, Experiment, Figure } from '../api/plan.ts';
-import type { ChartModel, ChartModelAxis, HeatmapModel, SeriesChartModel } from '../api/report.ts';
+import type { ChartModel, ChartModelAxis, HeatmapModel, SeriesChartModel, TableSummary } from '../api/report.ts';
 import type { ChartRecord } from '../api/run.ts';
 import { toAxisValue } from '../base/expr/axis-values.ts';
+import { extent } from '../base/numbers/extent.ts';
 import { textsOf } from '../charts/build/params.ts';
 import { chartPlace } from '../charts/build/series.ts';
 import { joinTables, orderedHeadings } from '../charts/build/summary.ts';
@@ -169,7 +170,8 @@ function plotOf(
   const model = withNote(withUnreached(kind.build(values as never, data), data), data, results);
   if (model.kind === 'heatmap') {
     const hasAllSeeds = results.nFinished === results.finished.length;
-    if (!model.summary || !hasAllSeeds) return model;
+    if (!model.summary) return model;
+    if (!hasAllSeeds) return { ...model, summary: { ...model.summary, ...seedRange(results) } };
     const valued = data.groups.flatMap(({ samples }) =>
       samples.filter(({ values }) => typeof values.value === 'number'),
     );
@@ -184,6 +186,14 @@ function plotOf(
   });
   if (model.kind !== 'line' || !facts.some(Boolean)) return { ...model, series };
   return { ...model, series: withCurveSummaries(series, facts, isAlone ? goalOf(model.y) : undefined) };
+}
+
+/** The numbers of seeds of the points that have results. */
+function seedRange({ grid, isComplete, repeatsOf }: Results): Pick<TableSummary, 'nSeeds' | 'minSeeds'> {
+  const points = Array.from({ length: grid.nPoints }, (_, point) => point).filter(isComplete);
+  if (points.length === 0) return {};
+  const [minSeeds, nSeeds] = extent(points.map((point) => repeatsOf(point).length));
+  return { nSeeds, ...(minSeeds < nSeeds && { minSeeds }) };
 }
 
 /** Applies the limits of the axes and the parameters of `FIGURE_PARAMS`. */

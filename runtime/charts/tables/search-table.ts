@@ -50,9 +50,11 @@ export function searchTable(searches: readonly SearchResult[], { axes, metrics }
   ];
   const found =
     goals.length > 1 ? 'Each row is a point of a Pareto front' : 'Each row has the best settings of a search';
+  const isMixed = nSeeds !== undefined && rows.some(({ point }) => point && !point.fresh);
+  const exception = isMixed ? ' Rows without ± have the value from the search.' : '';
   return {
     rows: results.rows.map(([, ...cells], r) => [...texts[r].map((text) => ({ text })), ...cells]),
     groupStarts: [],
-    note: `${found}${nSeeds ? ', measured with fresh seeds' : ''}. ${results.note}`,
+    note: `${found}${nSeeds ? ', measured with fresh seeds' : ''}. ${results.note}${exception}`,
   };
 }

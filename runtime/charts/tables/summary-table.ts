@@ -82,10 +82,11 @@ function printedQuantity({ value, cells, summary }: TableQuantity, nColumns: num
   return { title: value.shownAs === '$' ? `${title} [$]` : title, columns, summary };
 }
 
-function noteOnValues(quantities: readonly PrintedQuantity[], { nSeeds }: TableSummary): string {
+function noteOnValues(quantities: readonly PrintedQuantity[], { nSeeds, minSeeds }: TableSummary): string {
+  const seeds = minSeeds === undefined ? (nSeeds ?? 'the') : `${minSeeds} to ${nSeeds}`;
   const meaningOf = ({ summary }: PrintedQuantity): string => {
     if (!summary.deviations.flat().some(Boolean)) return '';
-    return `${summary.isOfMeans ? ', computed from means, ± the jackknife' : ' as mean ±'} standard deviation over ${nSeeds ?? 'the'} seeds`;
+    return `${summary.isOfMeans ? ', computed from means, ± the jackknife' : ' as mean ±'} standard deviation over ${seeds} seeds`;
   };
   const parts = [...new Set(quantities.map(meaningOf))].map((meaning) => {
     const titles = quantities.filter((quantity) => meaningOf(quantity) === meaning).map(({ title }) => title);

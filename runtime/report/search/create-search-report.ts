@@ -48,13 +48,13 @@ export function viewsOf(experiment: Experiment, records: readonly RunRecord[]): 
     return { experiment: plain, records: [...shifted, ...own], chosen };
   };
   const nSeeds = records.find((record) => record.type === 'header')?.nFreshSeeds ?? 0;
+  const isSettled = nSeeds === 0 || records.some(({ type }) => type === 'end');
   const firsts = ranked.map(([first]) => (!first || isValid(first) ? first : asStandIn(first)));
   const viewOf = (best: readonly (TriedPoint | undefined)[]): View =>
     best.some((trial) => hasFreshSeeds(trial, nSeeds))
-      ? withDrawn(viewOfBest(experiment, onFreshSeeds(best, nSeeds)), experiment.repeat)
+      ? withDrawn(viewOfBest(experiment, onFreshSeeds(best, nSeeds, isSettled)), experiment.repeat)
       : withDrawn(viewOfBest(experiment, best));
   const best = viewOf(firsts);
-  const isSettled = nSeeds === 0 || records.some(({ type }) => type === 'end');
   return {
     all: withDrawn(viewOfAll(experiment, tried)),
     best,

@@ -34,13 +34,17 @@ export function valuesOfPoint(experiment: Experiment, trial: RankedTrial, nSeeds
 export const hasFreshSeeds = (trial: TriedPoint | undefined, nSeeds: number): boolean =>
   nSeeds > 0 && trial?.fresh.length === nSeeds;
 
-/** The best points with their fresh runs as repeats. A point without them has the same result for each seed. */
+/**
+ * The best points with their fresh runs as repeats. After the end of the search, a point without them has the same result
+ * for each seed. Before, it has only the runs of the search.
+ */
 export function onFreshSeeds(
   best: readonly (TriedPoint | undefined)[],
   nSeeds: number,
+  hasEnded: boolean,
 ): readonly (TriedPoint | undefined)[] {
   return best.map((trial) => {
-    if (!trial) return undefined;
+    if (!trial || !(hasEnded || hasFreshSeeds(trial, nSeeds))) return trial;
     const runs = hasFreshSeeds(trial, nSeeds) ? trial.fresh : trial.records;
     const records = Array.from({ length: nSeeds }, (_, repeat) => ({ ...runs[repeat % runs.length], repeat }));
     return { ...trial, records };

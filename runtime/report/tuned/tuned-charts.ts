@@ -111,7 +111,7 @@ export function tunedTable({ best, method, facet, goal, isFresh }: Tuning): Heat
   };
   const seeds = isFresh
     ? ', measured with fresh seeds'
-    : best.experiment.repeat > 1
+    : best.experiment.repeat > 1 && !best.records.some((record) => 'isFresh' in record)
       ? ', chosen with the same seeds'
       : '';
   const chart: Chart = { kind: 'table', title: `Each ${method.name} at its best settings${seeds}`, args };
