@@ -6,7 +6,9 @@
 
 import type { Cell, ExperimentReport, ReportColumn } from '../../../runtime/api/report.ts';
 import { exactCell } from '../../../runtime/charts/drawing/format-cell.ts';
+import { shortLabels } from '../../../runtime/charts/drawing/short-labels.ts';
 import { withBounds } from '../../../runtime/charts/tables/bound-marks.ts';
+import { leadingColumns } from '../../../runtime/charts/tables/leading-columns.ts';
 import {
   cellText,
   hasSeeds,
@@ -15,7 +17,7 @@ import {
   seedsNote,
   withUnitSystems,
 } from '../../../runtime/charts/tables/seed-means.ts';
-import { tableColumns, tellingAxes, withoutEmptyColumns } from '../../../runtime/charts/tables/table-columns.ts';
+import { tellingAxes, withoutEmptyColumns } from '../../../runtime/charts/tables/table-columns.ts';
 import type { TableState } from '../../messages.ts';
 import { element } from '../element.ts';
 import { rowFilter } from './filter-rows.ts';
@@ -43,11 +45,16 @@ export interface ResultsTableOptions {
 interface Column extends ShownColumn {
   readonly isAxis: boolean;
   readonly isFigure: boolean;
+  /** For an axis of components: the part of each value that distinguishes it. */
+  readonly shortTexts?: ReadonlyMap<string, string>;
 }
 
 type Row = ExperimentReport['rows'][number];
 
 const OPEN_POINT = 'Open the timeline or the trace of this run';
+
+/** `ring` or `sgd(lr: 0.1)`. Other texts are the user's own, and stay whole. */
+const COMPONENT = /^\w+(\(.*\))?$/;
 
 /** Height of a row in px, until one has been measured. */
 const ROW_HEIGHT = 26;
@@ -128,7 +135,8 @@ export function createResultsTable({ onOpenPoint, onChange, before }: ResultsTab
     const { from, to } = rowWindow(places.length, rowHeight, top, scroller.clientHeight || 640);
     const kept = new Map(drawn.map((row) => [row.key, row.node]));
     drawn = places.slice(from, to).map((place) => {
-      const key = `${place} ${JSON.stringify(rows[place])}`;
+      const names = columns.map((column) => column.shortTexts && shownText(rows[place], column));
+      const key = `${place} ${JSON.stringify([rows[place], names])}`;
       return { key, node: kept.get(key) ?? bodyRow(rows[place], place, columns) };
     });
     const nodes = drawn.map(({ node }) => node);
@@ -157,7 +165,17 @@ export function createResultsTable({ onOpenPoint, onChange, before }: ResultsTab
     drawnRules = rules;
     frozen.replaceSync(rules);
   }
-  new ResizeObserver(freeze).observe(scroller);
+
+  /** Wraps the names of rows if they would push the criterion out of sight. The rows of a long table need equal heights. */
+  function fit(): void {
+    root.classList.remove('is-tight');
+    const leading = Array.from(head.rows[0]?.cells ?? []).slice(0, columns.findIndex(({ isAxis }) => !isAxis) + 1);
+    const needed = leading.reduce((sum, cell) => sum + cell.offsetWidth, 0);
+    root.classList.toggle('is-tight', rows.length > 1 && rows.length <= MOST_DRAWN && needed > scroller.clientWidth);
+    freeze();
+  }
+  // Not the scroller, whose height depends on the wrapping.
+  new ResizeObserver(fit).observe(title);
 
   body.addEventListener('click', ({ target }) => {
     const tr = target instanceof Element ? target.closest('tr') : null;
@@ -195,16 +213,16 @@ export function createResultsTable({ onOpenPoint, onChange, before }: ResultsTab
 
   function draw(report: ExperimentReport): void {
     const shown = all.checked ? withBounds(report) : seedMeans(report);
-    const { asked, telling, folded } = tableColumns(shown);
+    const { axes, metrics, folded } = leadingColumns(shown);
     const isSingle = report.progress.total === (all.checked || !hasSeeds(report) ? 1 : report.progress.seeds);
     root.classList.toggle('is-single', isSingle);
     rows = shown.rows;
     columns = all.checked
-      ? columnsOf(shown.axes, [...asked, ...telling, ...folded], rows)
-      : columnsOf(tellingAxes(shown), [...asked, ...telling], rows);
+      ? columnsOf(axes, [...metrics, ...folded], rows)
+      : columnsOf(tellingAxes({ ...shown, axes }), metrics, rows).map((column) => withShortTexts(column, rows));
     unfold.hidden = folded.length === 0 && !hasSeeds(report) && !all.checked;
     more.textContent = `All ${withoutEmptyColumns(report).metrics.length} metrics${hasSeeds(report) ? ' of each seed' : ''}`;
-    unfold.title = `Constant or 0: ${folded.map(({ name }) => name).join(', ') || 'none'}`;
+    unfold.title = `Constant, 0 or equal to another column: ${folded.map(({ name }) => name).join(', ') || 'none'}`;
     arrange();
     const what = `${isSingle ? 'The only point' : 'Each finished point'} of ${report.experiment}`;
     const means = shown === report ? '' : `: ${seedsNote(report)}`;
@@ -214,7 +232,7 @@ export function createResultsTable({ onOpenPoint, onChange, before }: ResultsTab
     drawHead();
     fixWidths(report.progress.done === report.progress.total);
     drawBody();
-    freeze();
+    fit();
   }
 
   /** Fixes the widths of columns, so that they do not change while scrolling. */
@@ -225,7 +243,7 @@ export function createResultsTable({ onOpenPoint, onChange, before }: ResultsTab
     const sample = rows.filter((_, i) => i % stride === 0);
     columns.forEach((column, i) => {
       const longest = sample.reduce(
-        (most, row) => Math.max(most, cellText(row, column).length),
+        (most, row) => Math.max(most, shownText(row, column).length),
         column.name.length + 2,
       );
       (head.rows[0].cells[i] as HTMLElement).style.minWidth = `${longest + 2}ch`;
@@ -247,6 +265,18 @@ function columnsOf(axes: readonly ReportColumn[], metrics: readonly ReportColumn
   ];
 }
 
+function withShortTexts(column: Column, rows: readonly Row[]): Column {
+  if (!column.isAxis || column.isFigure) return column;
+  const texts = [...new Set(rows.map((row) => cellText(row, column)))];
+  if (texts.length < 2 || texts.length > MOST_DRAWN || !texts.every((text) => COMPONENT.test(text))) return column;
+  return { ...column, shortTexts: new Map(shortLabels(texts).map((short, i) => [texts[i], short])) };
+}
+
+function shownText(row: Row, column: Column): string {
+  const text = cellText(row, column);
+  return column.shortTexts?.get(text) ?? text;
+}
+
 function headCell(column: Column, sorting: Sorting | undefined, onSort: (column: string) => void): HTMLElement {
   const { name, unit, isFigure, isAxis } = column;
   const style = [isFigure && 'figure', isAxis && 'axis'].filter(Boolean).join(' ');
@@ -264,12 +294,20 @@ function bodyRow(row: Row, place: number, columns: readonly Column[]): HTMLEleme
     { 'aria-rowindex': place + 2 },
     ...columns.map((column) => {
       const cell = row[column.name];
-      const attributes = { class: column.isFigure ? 'figure' : undefined, title: exactCell(cell, column.unit) };
-      const text = cellText(row, column);
+      const text = shownText(row, column);
+      const whole = column.shortTexts && cellText(row, column);
+      const attributes = {
+        class: column.isFigure ? 'figure' : undefined,
+        title: whole ?? exactCell(cell, column.unit),
+      };
       if (column === columns[0]) {
         // A button, so that the keyboard can open the run.
         const button = element('button', { type: 'button', class: 'link' }, text);
-        return element('th', { scope: 'row', ...attributes, title: OPEN_POINT }, button);
+        return element(
+          'th',
+          { scope: 'row', ...attributes, title: whole ? `${whole}\n${OPEN_POINT}` : OPEN_POINT },
+          button,
+        );
       }
       return column.isAxis ? element('th', { scope: 'row', ...attributes }, text) : element('td', attributes, text);
     }),

@@ -12,8 +12,9 @@ import { answerBelow } from '../drawing/answer.ts';
 import { chartNote } from '../drawing/chart-note.ts';
 import { answersOfSearches } from '../drawing/search-answer.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
+import { leadingColumns } from '../tables/leading-columns.ts';
 import { cellText, type ShownColumn, seedMeans, seedsNote, withUnitSystems } from '../tables/seed-means.ts';
-import { tableColumns, tellingAxes } from '../tables/table-columns.ts';
+import { tellingAxes } from '../tables/table-columns.ts';
 import { chartSvg } from './chart-svg.ts';
 
 const MOST_ROWS = 1000;
@@ -126,13 +127,13 @@ function claimsOf({ expectations }: ExperimentReport): string {
   return `<h3>Claims</h3><ul>${items.join('')}</ul>`;
 }
 
-/** What was asked comes first. Constant and empty columns, and single seeds, are in a second table. */
+/** Constant, repeated and empty columns, and single seeds, are in a second table. */
 function tableOf(whole: ExperimentReport): string {
   const report = seedMeans(whole);
-  const { asked, telling, folded } = tableColumns(report);
+  const { axes, metrics, folded } = leadingColumns(report);
   const main = foldedTable(
     'Results',
-    [...tellingAxes(report), ...withUnitSystems([...asked, ...telling], report.rows)],
+    [...tellingAxes({ ...report, axes }), ...withUnitSystems(metrics, report.rows)],
     report.rows,
     seedsNote(whole),
   );
