@@ -6,12 +6,13 @@ import type { AxisFormat } from '../../../runtime/base/units/axis-format.ts';
 import { type AxisTick, axisTicks, type ZeroEdge } from '../../../runtime/base/units/axis-ticks.ts';
 import { unicodeText } from '../../../runtime/charts/drawing/text-spans.ts';
 import type { Theme } from '../theme.ts';
-import { categoryLabel } from './category-label.ts';
+import { type CategoryLayout, categoryLayout } from './category-label.ts';
 
 /** px around the plot. */
 export const PADDING = { top: 8, right: 14, bottom: 0, left: 0 } as const;
 
-const MOST_NAMED = 40;
+/** px of a chart's width that its categories do not get. */
+const BESIDE_CATEGORIES = 80;
 
 /** px that a tick label needs. */
 const ROOM = { width: 58, height: 34 } as const;
@@ -94,6 +95,9 @@ export function categoryScale(
   labelOf: (key: string) => string,
 ): ScaleOptions<'category'> {
   const { grid, ...rest } = frame(theme);
+  const style = tickStyle(theme);
+  const texts = keys.map((key) => unicodeText(labelOf(key)));
+  let layout: CategoryLayout | undefined;
   return {
     type: 'category',
     labels: [...keys],
@@ -101,12 +105,19 @@ export function categoryScale(
     ...rest,
     // No vertical grid lines between groups of bars.
     grid: { ...grid, drawOnChartArea: false },
+    beforeUpdate({ chart }) {
+      layout = categoryLayout(texts, chart.width - BESIDE_CATEGORIES, style.font.size);
+    },
+    // chart.js flattens long labels to save height, even if they then overlap.
+    afterCalculateLabelRotation(scale) {
+      if (scale.labelRotation > 0) scale.labelRotation = Math.max(scale.labelRotation, layout?.minRotation ?? 0);
+    },
     ticks: {
-      ...tickStyle(theme),
-      // All categories are labelled, rotated if necessary, unless there are too many.
-      autoSkip: keys.length > MOST_NAMED,
+      ...style,
+      font: () => ({ ...style.font, size: layout?.fontSize }),
+      autoSkip: false,
       maxRotation: 60,
-      callback: (_, index) => categoryLabel(unicodeText(labelOf(keys[index]))),
+      callback: (index) => layout?.labels[Number(index)],
     },
   };
 }

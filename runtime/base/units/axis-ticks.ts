@@ -1,7 +1,7 @@
 /** The labelled ticks of an axis, for the panel, files and terminals. */
 import { compareWithinRounding } from '../numbers/rounding.ts';
 import type { AxisFormat } from './axis-format.ts';
-import { roundTicks } from './ticks.ts';
+import { logTicks, roundTicks } from './ticks.ts';
 
 /** The part of a logarithmic axis that is set aside for the value 0, in base units. */
 export interface ZeroEdge {
@@ -24,11 +24,15 @@ const CLEARANCE = { ofGap: 0.8, ofAxis: 0.25 } as const;
 export function axisTicks(format: AxisFormat, min: number, max: number, nMost: number, zero?: ZeroEdge): AxisTick[] {
   if (zero && zero.at < zero.least) {
     const from = zero.at * Math.min((zero.least / zero.at) ** CLEARANCE.ofGap, (max / zero.at) ** CLEARANCE.ofAxis);
-    const others = Number.isFinite(zero.least) ? axisTicks(format, from, max, Math.max(2, nMost - 1)) : [];
+    const others = Number.isFinite(zero.least) ? axisTicks(format, from, max, nMost - 1) : [];
     return [{ value: zero.at, label: '0' }, ...others];
   }
   const { factor } = format;
-  const ticks =
-    compareWithinRounding(min, max) < 0 ? roundTicks(min / factor, max / factor, nMost, format.ticks) : [min / factor];
+  const ticks = ticksBetween(format, min / factor, max / factor, nMost);
   return format.labels(ticks).map((label, i) => ({ value: ticks[i] * factor, label }));
+}
+
+function ticksBetween({ ticks }: AxisFormat, min: number, max: number, nMost: number): readonly number[] {
+  if (!(compareWithinRounding(min, max) < 0)) return [min];
+  return ticks ? logTicks(min, max, nMost, ticks) : roundTicks(min, max, nMost);
 }

@@ -4,21 +4,40 @@
  * for the colour scales of heatmaps, which chart.js does not draw. It selects the ticks of linear axes itself.
  */
 
-/** At least two round ticks. If `preferred` has too few, they come from a finer series, of which every k-th one is kept. */
-export function roundTicks(min: number, max: number, nMost: number, preferred = linearTicks): number[] {
-  const found = preferred(min, max, nMost);
-  if (found.length > 1) return found;
-  for (const ticksOf of [preferred, linearTicks]) {
-    for (let nAllowed = nMost; nAllowed <= nMost + EXTRA_TICKS; nAllowed++) {
-      const finer = ticksOf(min, max, nAllowed);
-      const stride = Math.ceil(finer.length / Math.max(2, nMost));
-      if (finer.length > 1) return finer.filter((_, i) => i % stride === 0);
-    }
+/** At least two round ticks of a linear axis. If there are too few, every k-th one of a finer series is kept. */
+export function roundTicks(min: number, max: number, nMost: number): number[] {
+  for (let nAllowed = nMost; nAllowed <= nMost + EXTRA_TICKS; nAllowed++) {
+    const finer = linearTicks(min, max, nAllowed);
+    const stride = Math.ceil(finer.length / Math.max(2, nMost));
+    if (finer.length > 1) return finer.filter((_, i) => i % stride === 0);
   }
   return [min, max];
 }
 
-/** A range with one power of ten has at most five ticks at 1, 2 and 5. */
+/** Two ticks would not show that a scale is logarithmic. */
+const MIN_LOG_TICKS = 3;
+/** Ticks within a power of ten, from coarse to fine. */
+const MANTISSAS = [
+  [1, 3],
+  [1, 2, 5],
+  [1, 2, 3, 5, 7],
+];
+
+/** At least three round ticks of a logarithmic axis. They exceed `nMost` only if that is less than four. */
+export function logTicks(min: number, max: number, nMost: number, preferred: typeof linearTicks): number[] {
+  const nAllowed = Math.max(MIN_LOG_TICKS, nMost);
+  const series = [
+    preferred(min, max, nAllowed),
+    preferred(min, max, Math.max(MIN_LOG_TICKS + 1, nMost)),
+    ...MANTISSAS.map((mantissas) => decadeTicks(min, max, mantissas)),
+    ...range(nAllowed, nAllowed + EXTRA_TICKS, 1).map((n) => linearTicks(min, max, n)),
+  ];
+  const found = series.find(({ length }) => length >= MIN_LOG_TICKS) ?? [min, max];
+  const stride = Math.ceil(found.length / Math.max(MIN_LOG_TICKS + 1, nMost));
+  return found.filter((_, i) => i % stride === 0);
+}
+
+/** With so many more ticks, a linear axis has the next finer step. */
 const EXTRA_TICKS = 5;
 
 /** Powers of two within [min, max]. If there are more than `nMost`, only every k-th one. */
@@ -33,16 +52,21 @@ export function powerOfTwoTicks(min: number, max: number, nMost: number): number
  * 1, 2 and 5 times powers of ten within [min, max]. If there are too many, only powers of ten, or every k-th of them.
  */
 export function powerOfTenTicks(min: number, max: number, nMost: number): number[] {
+  const fine = decadeTicks(min, max, [1, 2, 5]);
+  if (fine.length <= nMost) return fine;
+  const coarse = decadeTicks(min, max, [1]);
+  const stride = Math.max(1, Math.ceil(coarse.length / Math.max(1, nMost)));
+  return coarse.filter((_, i) => i % stride === 0);
+}
+
+/** These multiples of the powers of ten within [min, max]. */
+function decadeTicks(min: number, max: number, mantissas: readonly number[]): number[] {
   const first = Math.floor(Math.log10(positiveFinite(min)) - ROUNDING);
   const last = Math.ceil(Math.log10(positiveFinite(max)) + ROUNDING);
   const decades = range(first, last, 1);
   const within = (value: number) =>
     value === positiveFinite(value) && value >= min * (1 - ROUNDING) && value <= max * (1 + ROUNDING);
-  const fine = decades.flatMap((e) => [1, 2, 5].map((m) => power(m, e))).filter(within);
-  if (fine.length <= nMost) return fine;
-  const coarse = decades.map((e) => power(1, e)).filter(within);
-  const stride = Math.max(1, Math.ceil(coarse.length / Math.max(1, nMost)));
-  return coarse.filter((_, i) => i % stride === 0);
+  return decades.flatMap((e) => mantissas.map((m) => power(m, e))).filter(within);
 }
 
 /** Multiples within [min, max] of a step that is 1, 2 or 5 times a power of ten, and as small as `nMost` allows. */

@@ -8,7 +8,7 @@ import type { ZeroEdge } from '../../base/units/axis-ticks.ts';
 import { distinctLabels } from '../../base/units/distinct-digits.ts';
 import { formatQuantity, shownUnit } from '../../base/units/format.ts';
 import { FORMS } from './chart-forms.ts';
-import { isDrawn, isOmitted, zeroEdge } from './log-scale.ts';
+import { isDrawn, isOmitted, logEnds, zeroEdge } from './log-scale.ts';
 import { shortLabels } from './short-labels.ts';
 
 export interface DrawnAxes {
@@ -60,7 +60,7 @@ function workedOut(model: SeriesChartModel): DrawnAxes {
   const isStartCut = positions.some((position) => position > 0 && position <= (x.range?.[0] ?? 0));
   const along = placement(isStartCut ? { scale: x.scale } : x, positions);
   const heights = all.filter((point) => isDrawn(point, model)).map((point) => point.y);
-  const up = placement(y, heights, bandEnds(model));
+  const up = placement(y, heights, bandEnds(model), FORMS[kind].isGrouped);
   const xFormat = axisFormat(x, along.values);
   const yFormat = axisFormat(y, heights.map(up.place));
   const texts = distinctLabels(groups ?? [], shownUnit(x));
@@ -91,6 +91,7 @@ function placement(
   axis: Pick<ChartModelAxis, 'scale' | 'range'>,
   ofMarks: readonly number[],
   ofBands: readonly number[] = [],
+  hasBars = false,
 ): Placement {
   const values = [...ofMarks, ...ofBands].filter((value) => !isOmitted(value, axis));
   if (axis.scale === 'log' && ofMarks.includes(0)) {
@@ -102,12 +103,13 @@ function placement(
   }
   const [min, max] = extent(values);
   const isConstant = equalWithinRounding(min, max);
+  const ends = axis.scale === 'log' && min <= max ? logEnds(min, max, hasBars) : [];
   const place = (value: number): number => {
     // A band or a contour that reaches beyond a logarithmic axis ends at its edge.
-    if (axis.scale === 'log' && value <= 0) return axis.range?.[0] ?? min;
+    if (axis.scale === 'log' && value <= 0) return axis.range?.[0] ?? ends[0] ?? min;
     return isConstant && equalWithinRounding(value, min) ? min : value;
   };
-  return { values: values.map(place), place };
+  return { values: [...values.map(place), ...ends], place };
 }
 
 /** The ends of the error bands, as far as they extend the y axis. */

@@ -2,8 +2,10 @@
  * Values without a logarithm. A chart model keeps them. Its drawings put 0 at the lower edge of a logarithmic axis, and
  * leave a gap for a negative value.
  */
+
 import type { ChartModelAxis, ChartPoint, SeriesChartModel } from '../../api/report.ts';
 import { extent } from '../../base/numbers/extent.ts';
+import { equalWithinRounding } from '../../base/numbers/rounding.ts';
 import type { ZeroEdge } from '../../base/units/axis-ticks.ts';
 
 type Axes = Pick<SeriesChartModel, 'kind' | 'x' | 'y'>;
@@ -35,4 +37,13 @@ export function zeroEdge(values: readonly number[]): ZeroEdge {
   if (least > most) return { at: 1, least };
   const factor = Math.max(BELOW_LEAST.factor, most ** BELOW_LEAST.share / least ** BELOW_LEAST.share);
   return { at: Math.max(Number.MIN_VALUE, least / factor), least };
+}
+
+/**
+ * The positions that a logarithmic axis includes beyond its values, lowest first. Bars begin where 0 would be drawn, so
+ * that the shortest is visible. A single value needs a range for its ticks.
+ */
+export function logEnds(min: number, max: number, hasBars: boolean): readonly number[] {
+  if (hasBars) return [zeroEdge([min, max]).at];
+  return equalWithinRounding(min, max) ? [min / 2, 2 * max].filter((end) => end > 0 && Number.isFinite(end)) : [];
 }

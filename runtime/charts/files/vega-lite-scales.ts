@@ -35,7 +35,12 @@ export function quantity(
 ): Specification {
   const log = axis.scale === 'log' && { type: 'log', ...(axis.unit === 'B' && { base: 2 }) };
   const range = axis.range ?? extent(values);
-  const zoom = (axis.range || zero) && { domain: range, nice: false, ...(!log && { zero: false }) };
+  // Vega would end a logarithmic axis at a power of ten, which can be the height of a bar.
+  const zoom = (axis.range || zero || (log && range[0] < range[1])) && {
+    domain: range,
+    nice: false,
+    ...(!log && { zero: false }),
+  };
   const scale = (log || zoom) && { scale: { ...log, ...zoom } };
   return { field, type: 'quantitative', title: titleOf(axis), axis: guideOf(axis, range, zero), ...scale };
 }
@@ -51,9 +56,12 @@ function guideOf(axis: ChartModelAxis, [min, max]: readonly [number, number], ze
       DIGITS - 2,
     ) + 2;
   const format = axis.unit.startsWith('B') ? `${digits > DIGITS ? `.${digits}` : ''}~s` : `.${digits}~g`;
-  if (!zero || zero.at >= zero.least) return { format };
+  if (axis.scale !== 'log' || !(min < max)) return { format };
   const values = axisTicks(axisFormat(axis, [min, max]), min, max, MAX_TICKS, zero).map(({ value }) => value);
-  return { values, labelExpr: `datum.value <= ${zero.at} ? '0' : format(datum.value, '${format}')` };
+  // With a plain format, Vega leaves some ticks of a logarithmic axis without a label.
+  const label = `format(datum.value, '${format}')`;
+  if (!zero || zero.at >= zero.least) return { format, values, labelExpr: label };
+  return { values, labelExpr: `datum.value <= ${zero.at} ? '0' : ${label}` };
 }
 
 export interface PositionEncoding {

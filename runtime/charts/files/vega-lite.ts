@@ -129,6 +129,7 @@ const place = (field: string, axis: ChartModelAxis, domain?: readonly (number | 
   type: 'ordinal',
   title: titleOf(axis),
   sort: null,
+  axis: { labelOverlap: true },
   ...(domain && { scale: { domain } }),
 });
 

@@ -61,10 +61,10 @@ describe('figures for papers', () => {
         const ticks = chartScale({ label: '', unit: '', scale }, [from, to])
           .ticks(2 + (k % 4))
           .map(({ label }) => Number(label.replaceAll(',', '')));
-        assert.ok(
-          ticks.length > 1 && ticks.every((tick) => Number(tick.toPrecision(2)) === tick),
-          `${ticks} from ${from} to ${to}`,
-        );
+        // The third tick of a short logarithmic axis can need half a step, as in 95, 105 and 115.
+        const isRound = (tick: number): boolean =>
+          (scale === 'log' ? [tick, 2 * tick] : [tick]).some((one) => Number(one.toPrecision(2)) === one);
+        assert.ok(ticks.length > 1 && ticks.every(isRound), `${ticks} from ${from} to ${to}`);
       }
     }
   });
