@@ -62,4 +62,10 @@ export const OPTIONAL_METRICS = [
     better: 'higher',
     doc: 'Fraction of the validation samples that are classified correctly, for tuning.',
   },
+  {
+    name: 'learningRate',
+    unit: '',
+    display: 'number',
+    doc: 'The learning rate of the next step: `lr` times the factor of its schedule, without the scaling of an adaptive method. For nested optimizers, it belongs to the first inner one. No value if a body computes its own rate, or if workers follow a schedule without common steps.',
+  },
 ] as const satisfies readonly MetricInfo[];

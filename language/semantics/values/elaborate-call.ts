@@ -60,6 +60,7 @@ import { wholeModel } from '../names/visible-declarations.ts';
 import { WHOLE_SWEEP_CODES } from '../operations/whole-sweep.ts';
 import { describeType, fits, isNumber, kindType, type Type, typeOfParam } from '../types.ts';
 import { calledChoice } from './called-choice.ts';
+import { calledSchedule } from './called-schedule.ts';
 import { canonicalText } from './canonical-text.ts';
 import { rememberWarnings } from './checked-calls.ts';
 import { startsWithDeclaredName } from './dashed-name.ts';
@@ -102,6 +103,7 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
   const isApart = /^\s/.test(sourceText(node).slice(sourceText(node.callee).length));
   const isCall = !isApart && (functionOfPython(node) ?? figureAsFunction(node, context));
   const other =
+    calledSchedule(node, context) ??
     (isCall ? undefined : productAsCall(node)) ??
     unknownWord(node, context) ??
     kindOfModule(node, context.catalog) ??

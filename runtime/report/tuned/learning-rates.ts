@@ -3,7 +3,7 @@
  * gradient, or a value computed from one, which is subtracted from the weights.
  */
 import { type Body, statementsIn } from '../../api/body.ts';
-import type { Expr, Value } from '../../api/expr.ts';
+import type { Expr, KindValue, Value } from '../../api/expr.ts';
 import { isKindValue } from '../../base/expr/evaluate.ts';
 import { normalForm } from '../../base/expr/normal-form.ts';
 import { namesIn, partsOf, subexpressions } from '../../base/expr/walk.ts';
@@ -14,14 +14,18 @@ const RATE_PARAMETER = /^(lr|rate|learningRate|stepSize|gamma|eta)$|Lr$/;
 /** Also those of inner optimizers. */
 export function learningRatesIn(value: Value): readonly unknown[] {
   if (!isKindValue(value)) return [];
-  const used = value.body
-    ? rateParameters(
-        value.body,
-        Object.keys(value.args).filter((name) => typeof value.args[name] === 'number'),
-      )
-    : [];
-  const isRate = (name: string): boolean => (used.length > 0 ? used.includes(name) : RATE_PARAMETER.test(name));
-  return Object.entries(value.args).flatMap(([name, arg]) => (isRate(name) ? [arg] : learningRatesIn(arg as Value)));
+  const rates = rateParametersOf(value);
+  return Object.entries(value.args).flatMap(([name, arg]) =>
+    rates.includes(name) ? [arg] : learningRatesIn(arg as Value),
+  );
+}
+
+/** The names of the optimizer's own parameters that are learning rates. */
+export function rateParametersOf({ args, body }: KindValue): readonly string[] {
+  const names = Object.keys(args);
+  const numbers = names.filter((name) => typeof args[name] === 'number');
+  const used = body ? rateParameters(body, numbers) : [];
+  return names.filter((name) => (used.length > 0 ? used.includes(name) : RATE_PARAMETER.test(name)));
 }
 
 interface Assignment {
