@@ -41,7 +41,8 @@ export function elaborateVary(
     context.axisTypes.set(axis, type);
     if (context.labelledAxes?.has(axis)) return { name: axis.name, unit: '' };
     const unit = unitOfType(isOther && found.is === 'unknown' ? expected.type : type);
-    const shownAs = writtenUnit(node, index, unit);
+    // The arguments of components have units of their own.
+    const shownAs = unit === '' && !isNumber(type) ? undefined : writtenUnit(node, index, unit);
     return { name: axis.name, unit, ...(shownAs && { shownAs }) };
   });
   if (!elaborated) return undefined;
