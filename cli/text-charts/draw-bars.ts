@@ -6,6 +6,7 @@ import { axisTitle } from '../../runtime/base/units/axis-format.ts';
 import { commonUnit, formatQuantity } from '../../runtime/base/units/format.ts';
 import { drawnAxes } from '../../runtime/charts/drawing/drawn-axes.ts';
 import { isOmitted } from '../../runtime/charts/drawing/log-scale.ts';
+import { colourOfBar } from '../../runtime/charts/drawing/series-style.ts';
 import { partsOf } from '../../runtime/charts/drawing/short-labels.ts';
 import type { Paint } from './inks.ts';
 
@@ -53,7 +54,8 @@ export function drawBars(model: SeriesChartModel, width: number, paint: Paint): 
       const text = short(isSingle ? nameOfGroup(group) : name);
       const label = `${' '.repeat(nameWidth - stringWidth(text))}${text}`;
       if (!point) return `  ${label} – ${isLate ? 'not reached' : 'no value'}`;
-      const mark = isOmitted(point.y, y) ? ' ' : paint(markOf(point.y), index);
+      const colour = colourOfBar(series[index], group) ?? series[index].look?.colour ?? index;
+      const mark = isOmitted(point.y, y) ? ' ' : paint(markOf(point.y), colour);
       return `  ${label} ${mark} ${formatQuantity(point.y, unit)}`;
     });
     return isSingle ? bars : [headingOf(x, group, nameOfGroup(group)), ...bars];

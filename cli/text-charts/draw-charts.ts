@@ -95,7 +95,9 @@ function plotLines(chart: ChartModel, width: number, paint: Paint): readonly str
   const labelOf = (name: string): string => series[chart.series.findIndex((one) => one.name === name)]?.name ?? name;
   const late = chart.unreached?.map((one) => ({ ...one, series: labelOf(one.series) }));
   if (FORMS[chart.kind].isGrouped) return drawBars({ ...chart, series, unreached: late }, width, paint);
-  return drawSeries(withinLimits({ ...chart, series }), width, paint);
+  return drawSeries(withinLimits({ ...chart, series }), width, (text, index) =>
+    paint(text, series[index]?.look?.colour ?? index),
+  );
 }
 
 /** Applies `plainText` to every title, label and name of a chart. */

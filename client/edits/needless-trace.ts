@@ -6,13 +6,9 @@ import { scanRecords } from '../../runtime/base/records/scan.ts';
 
 export function withoutNeedlessTrace(written: WrittenChoice, records = ''): WrittenChoice {
   const { traceEvery, ...plain } = written;
-  const { x, y, series, facet } = written.line?.args ?? {};
+  const { y } = written.line?.args ?? {};
   if (traceEvery === undefined || y === undefined) return written;
   const runs = [...scanRecords(records, ({ type }) => type === 'summary')];
-  const hasCurve = (run: RunRecord): boolean =>
-    'point' in run &&
-    Object.hasOwn(run.course?.values ?? {}, y) &&
-    // Otherwise a line over time connects the ends of several runs.
-    (x === 'step' || Object.keys(run.axes).every((axis) => axis === series || axis === facet));
+  const hasCurve = (run: RunRecord): boolean => 'point' in run && Object.hasOwn(run.course?.values ?? {}, y);
   return runs.length > 0 && runs.every(hasCurve) ? plain : written;
 }

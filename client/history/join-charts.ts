@@ -1,10 +1,9 @@
 /** Draws the corresponding charts of compared runs as one. */
 
-import type { ChartModel, ChartSeries, SeriesChartModel } from '../../runtime/api/report.ts';
-import { MOST_PATTERNS } from '../../runtime/charts/drawing/series-looks.ts';
+import type { ChartModel, SeriesChartModel } from '../../runtime/api/report.ts';
 import type { ComparedRun } from './compared-runs.ts';
+import { joinSeries } from './join-series.ts';
 import { isStack, joinStacks } from './join-stacks.ts';
-import { freeLook } from './run-looks.ts';
 import { sentencesOfColumn } from './runs-answer.ts';
 
 /** The chart with the index `place` in the report of a run. */
@@ -18,10 +17,13 @@ const isJoinable = (model: ChartModel): model is SeriesChartModel =>
   model.kind !== 'heatmap' && !model.isStacked && !model.contours && !model.networks;
 
 /** Charts with the same axes form a group. Those that cannot be drawn over each other, such as heatmaps, stay alone. */
-export function chartGroups(runs: readonly ComparedRun[]): readonly (readonly ChartOfRun[])[] {
+export function chartGroups(
+  runs: readonly ComparedRun[],
+  list: 'charts' | 'otherCurves' = 'charts',
+): readonly (readonly ChartOfRun[])[] {
   const groups = new Map<string, ChartOfRun[]>();
   for (const run of runs) {
-    for (const [place, model] of run.report.charts.entries()) {
+    for (const [place, model] of (run.report[list] ?? []).entries()) {
       const { kind, x, y, facets } = model;
       const axes = [kind, x.label, x.unit, y.label, y.unit, facets?.plots.map(({ value }) => value)];
       let key = isJoinable(model) || isStack(model) ? JSON.stringify([isStack(model), axes]) : run.id;
@@ -58,7 +60,7 @@ export function joinCharts(group: readonly ChartOfRun[]): ChartModel {
   const caption = isAlike
     ? models[0].caption
     : group.flatMap(({ run, model }) => (model.caption ? `${run.name}: ${model.caption}` : [])).join(' ');
-  const { kind, title, facets, isDefault, isPlane } = models[0];
+  const { kind, title, facets, isDefault, isPlane, draw } = models[0];
   return {
     kind,
     title,
@@ -71,6 +73,7 @@ export function joinCharts(group: readonly ChartOfRun[]): ChartModel {
       axis: facets.axis,
       plots: facets.plots.map((plot) => ({ title: plot.title, value: plot.value })),
     },
+    ...(draw && { draw }),
     ...(models.some(({ hasBounds }) => hasBounds) && { hasBounds: true }),
     ...(models.some(({ comparesEngines }) => comparesEngines) && { comparesEngines: true }),
     ...(caption && { caption }),
@@ -83,29 +86,4 @@ export function joinCharts(group: readonly ChartOfRun[]): ChartModel {
           models[0].y.label,
         ),
   };
-}
-
-/** A run has one colour, and its series differ in their dashes. If these are too few, each series has its own colour. */
-function joinSeries(models: readonly SeriesChartModel[], runs: readonly ComparedRun[]): readonly ChartSeries[] {
-  // An arrival depends on the other series of its chart.
-  const contentOf = (one: ChartSeries): string => JSON.stringify({ ...one, arrival: undefined });
-  const contents = models.map((model) => new Set(model.series.map(contentOf)));
-  const namesByRun = models.map(({ series }) => [...new Set(series.flatMap(({ name, role }) => (role ? [] : name)))]);
-  const names = [...new Set(namesByRun.flat())];
-  const hasDashes = namesByRun.every((own) => own.length <= MOST_PATTERNS);
-  const sharedLook = freeLook(runs.map(({ look }) => look));
-  return models.flatMap((model, i) =>
-    model.series.flatMap((one) => {
-      // A baseline that has not changed is drawn once.
-      const content = contentOf(one);
-      const isShared = models.length > 1 && contents.every((all) => all.has(content));
-      if (isShared && i > 0) return [];
-      const { name: owner, look: colour } = isShared ? { name: 'each run', look: sharedLook } : runs[i];
-      if (one.role) return isShared ? one : { ...one, name: `${owner}: ${one.name}` };
-      const name = names.length === 1 && !isShared ? owner : `${owner}: ${one.name}`;
-      const dashed = names.length <= MOST_PATTERNS ? names : namesByRun[i];
-      const pattern = names.length === 1 ? colour : dashed.indexOf(one.name);
-      return { ...one, name, ...(hasDashes && { runLook: { colour, pattern } }) };
-    }),
-  );
 }

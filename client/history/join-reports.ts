@@ -31,6 +31,10 @@ export function joinReports(runs: readonly ComparedRun[]): ExperimentReport {
   });
   const sum = (of: (report: ExperimentReport) => number): number =>
     reports.reduce((total, report) => total + of(report), 0);
+  // They share the legend of the first chart, so they need all runs.
+  const otherCurves = chartGroups(runs, 'otherCurves')
+    .filter(({ length }) => length === runs.length)
+    .map(joinCharts);
   const seeds = new Set(reports.map(({ progress }) => progress.seeds));
   return {
     experiment: reports[0].experiment,
@@ -53,6 +57,7 @@ export function joinReports(runs: readonly ComparedRun[]): ExperimentReport {
       report.expectations.map(({ failing: _, ...claim }) => ({ ...claim, text: `${name}: ${claim.text}`, line: 0 })),
     ),
     charts: chartsOf(runs),
+    ...(otherCurves.length > 0 && { otherCurves }),
     progress: {
       done: sum(({ progress }) => progress.done),
       total: sum(({ progress }) => progress.total),

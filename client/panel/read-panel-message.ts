@@ -1,6 +1,7 @@
 /** Validates messages of the results panel; invalid ones are ignored. */
 
 import * as v from 'valibot';
+import { LINE_DRAWINGS } from '../../runtime/api/chart.ts';
 import { REPLAYS } from '../../runtime/api/point-details.ts';
 import { SERIES_FORMS } from '../../runtime/api/report.ts';
 import { shownChartSchema } from '../../runtime/base/records/chart-schema.ts';
@@ -26,6 +27,7 @@ const choice = v.strictObject({
   x: v.optional(expression),
   y: v.optional(expression),
   series: v.optional(v.union([v.literal(''), name])),
+  draw: v.optional(v.picklist(LINE_DRAWINGS)),
   xScale: v.optional(v.picklist(['linear', 'log'])),
   yScale: v.optional(v.picklist(['linear', 'log'])),
   value: v.optional(expression),

@@ -4,6 +4,7 @@
  */
 
 import type { ChartModel, ChartSeries, SeriesChartModel } from '../../runtime/api/report.ts';
+import { seriesLooks } from '../../runtime/charts/drawing/series-looks.ts';
 import { EARLIER_RUN } from '../../runtime/charts/drawing/without-earlier-run.ts';
 import type { EarlierChart, ResultsView } from '../messages.ts';
 import { isOtherRun } from './other-run.ts';
@@ -11,6 +12,8 @@ import { isOtherRun } from './other-run.ts';
 export interface EarlierRun {
   /** The charts of a view, with changed series of the previous run. */
   beside(view: ResultsView): readonly ChartModel[];
+  /** The same for the other curves of the last view. */
+  otherCurves(): readonly ChartModel[];
   /** The chart with this index in the previous run, to draw it with other options. */
   chartAt(index: number): EarlierChart | undefined;
 }
@@ -36,6 +39,13 @@ export function createEarlierRun(): EarlierRun {
       }
       return report.charts.map((chart, i) => withEarlier(chart, before?.report?.charts[i]));
     },
+    otherCurves: () =>
+      (latest?.report?.otherCurves ?? []).map((chart) =>
+        withEarlier(
+          chart,
+          before?.report?.otherCurves?.find(({ y }) => y.label === chart.y.label),
+        ),
+      ),
     chartAt(index) {
       const model = before?.report?.charts[index];
       return model && before?.run !== undefined ? { run: before.run, model } : undefined;
@@ -52,9 +62,14 @@ export function withEarlier(chart: ChartModel, then: ChartModel | undefined): Ch
     ({ name, role, facet, points }) => role === undefined && same.get(`${facet} ${name}`) !== JSON.stringify(points),
   );
   if (changed.length === 0) return chart;
-  const names = chart.series.map(({ name }) => name);
+  const looks = seriesLooks(chart.series);
+  const firstFree = 1 + Math.max(...looks.map(({ colour }) => colour));
+  const removed = [
+    ...new Set(changed.filter((series) => successorOf(series, then, chart) < 0).map(({ name }) => name)),
+  ];
   const pale = changed.map((series): ChartSeries => {
-    const like = names.indexOf(series.name);
+    const like = successorOf(series, then, chart);
+    const ownLook = { label: EARLIER_RUN, colour: firstFree + removed.indexOf(series.name), pattern: 0 };
     return {
       name: EARLIER_RUN,
       role: 'earlier',
@@ -62,20 +77,35 @@ export function withEarlier(chart: ChartModel, then: ChartModel | undefined): Ch
       ...(series.facet !== undefined && { facet: series.facet }),
       ...(series.bandLimits && { bandLimits: series.bandLimits }),
       earlierName: series.name,
-      like: like < 0 ? then.series.indexOf(series) : like,
+      ...(like < 0 ? { look: ownLook } : { like }),
     };
   });
   return { ...chart, series: [...chart.series, ...pale] };
 }
 
+/** The index of the same candidate, or else of a new one in its place, as after an edit of its value. -1 if it was removed. */
+function successorOf(series: ChartSeries, then: SeriesChartModel, chart: SeriesChartModel): number {
+  const same = indexIn(chart, series);
+  const place = then.series.indexOf(series);
+  const inPlace = chart.series.at(place);
+  return same < 0 && inPlace && !inPlace.role && indexIn(then, inPlace) < 0 ? place : same;
+}
+
+/** The series of the same candidate. Its label stays if an argument changes that the label does not show. */
+function indexIn({ series }: SeriesChartModel, { name, look }: ChartSeries): number {
+  const named = series.findIndex((one) => one.name === name);
+  return named >= 0 || !look ? named : series.findIndex((one) => one.look?.label === look.label);
+}
+
 function isComparable(chart: SeriesChartModel, then: SeriesChartModel): boolean {
   if (then.kind !== chart.kind || chart.contours || chart.networks || chart.isStacked || then.isStacked) return false;
+  if (chart.draw && then.draw && chart.draw !== then.draw) return false;
   // An automatic scale can differ between runs, but a logarithmic one cannot show every value.
   const needsLinear = then.y.scale === 'linear' && then.series.some(({ points }) => points.some(({ y }) => y <= 0));
   if (chart.unfinished === 'all' || (chart.y.scale === 'log' && needsLinear)) return false;
   const axesOf = ({ x, y, facets }: SeriesChartModel) =>
     JSON.stringify([
-      { ...x, limits: undefined, better: undefined },
+      { ...x, limits: undefined, better: undefined, shownAs: undefined },
       y.label,
       y.unit,
       facets?.plots.map(({ value }) => value),

@@ -38,7 +38,12 @@ function withoutRows(report: ExperimentReport): ExperimentReport {
 }
 
 function withThinLines(report: ExperimentReport): ExperimentReport {
-  return { ...report, rows: [], charts: report.charts.map(withThinLine) };
+  return {
+    ...report,
+    rows: [],
+    charts: report.charts.map(withThinLine),
+    ...(report.otherCurves && { otherCurves: [] }),
+  };
 }
 
 function withThinLine(chart: ChartModel): ChartModel {

@@ -122,12 +122,17 @@ export interface ChartLine {
   readonly args: Readonly<Record<string, string>>;
 }
 
+/** A line over the progress of trainings draws their `curves`, or joins their `final` values. */
+export const LINE_DRAWINGS = ['curves', 'final'] as const;
+export type LineDrawing = (typeof LINE_DRAWINGS)[number];
+
 /** Chart options that can be changed in the panel; missing fields stay as they are in the file. */
 export interface ChartChoice {
   readonly kind?: SeriesForm;
   readonly x?: string;
   /** A metric, or an aggregate of one: `time`, `median(time)`. */
   readonly y?: string;
+  readonly draw?: LineDrawing;
   /** Empty for no series. */
   readonly series?: string;
   readonly xScale?: 'linear' | 'log';

@@ -9,7 +9,7 @@ import type { Experiment } from '../api/plan.ts';
 import type { EndRecord, FailureRecord, HeaderRecord, Metrics, RunSpec, SummaryRecord } from '../api/run.ts';
 import type { Course } from '../api/training.ts';
 import { givenNotes, noteFields } from '../base/notes/note.ts';
-import { withLastStep } from '../report/statistics/curves.ts';
+import { selectSamples, withLastStep } from '../report/statistics/curves.ts';
 import { announceRun } from '../training/loop/step-progress.ts';
 import { createCallComputer } from './compute-calls.ts';
 import { createDeriver } from './derive-metrics.ts';
@@ -146,11 +146,7 @@ function withWantedCourse(result: PointResult, spec: RunSpec, { charts }: Experi
   return { ...result, kept: { ...kept, ...(wanted || {}) } };
 }
 
-function thinned({ steps, values }: Course, stride: number): Course {
-  const isKept = (_: unknown, k: number): boolean => steps[k] % stride === 0;
-  const columns = Object.entries(values).map(([name, samples]) => [name, samples.filter(isKept)]);
-  return { steps: steps.filter(isKept), values: Object.fromEntries(columns) };
-}
+const thinned = (curve: Course, stride: number): Course => selectSamples(curve, (k) => curve.steps[k] % stride === 0);
 
 /** A searched axis that has no effect in a trial is NaN there. */
 const usedAxes = (axes: SummaryRecord['axes']): SummaryRecord['axes'] =>

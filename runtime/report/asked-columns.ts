@@ -4,6 +4,7 @@ import type { Expr } from '../api/expr.ts';
 import { type ByOperation, byOperation } from '../api/operations.ts';
 import type { Chart, Experiment } from '../api/plan.ts';
 import { budgetOf } from '../api/plan.ts';
+import { figuresIn } from '../base/expr/chart-figures.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { targetOf } from './training-target.ts';
 
@@ -54,5 +55,5 @@ export const resultExpressions = ({ columns, charts, claims, search }: Experimen
 
 export const figuresOf = ({ args }: Chart): readonly Expr[] =>
   Object.values(args)
-    .flatMap((arg) => (arg.is === 'figure' ? [arg.figure] : arg.is === 'figures' ? arg.figures : []))
+    .flatMap(figuresIn)
     .map(({ expr }) => expr);

@@ -5,11 +5,12 @@
 
 import type { Expr } from '../api/expr.ts';
 import type { Chart, Column, Figure } from '../api/plan.ts';
-import type { Cell } from '../api/report.ts';
+import type { Cell, ChartSeries } from '../api/report.ts';
 import { printAxisValue } from '../base/expr/axis-values.ts';
 import { normalForm } from '../base/expr/normal-form.ts';
 import { shownUnit } from '../base/units/format.ts';
 import { freeAxes } from './free-axes.ts';
+import { ownAxesOfRows } from './looks/variations.ts';
 import { axisValueAt, type Results } from './results.ts';
 import { createEstimator } from './statistics/estimates.ts';
 
@@ -19,6 +20,8 @@ export const PLACE = 'x';
 
 export interface Group {
   readonly name: string;
+  /** The values that the name lists; absent if it is empty. */
+  readonly axes?: ChartSeries['axes'];
   /** Indices of grid points, in order. */
   readonly points: number[];
 }
@@ -106,16 +109,30 @@ export function groupsBy(
   series: readonly Axis[],
   otherAxes: readonly Axis[],
 ): readonly Group[] {
-  const keyOf = grid.keyBy([...series, ...otherAxes].map(({ name }) => name));
+  const names = [...series, ...otherAxes].map(({ name }) => name);
+  const keyOf = grid.keyBy(names);
   const groups = new Map<number, Group>();
   for (let point = 0; point < grid.nPoints; point++) {
     if (facet && !facet.has(point)) continue;
     const key = keyOf(point);
     const group = groups.get(key);
     if (group) group.points.push(point);
-    else groups.set(key, { name: nameOf(grid, point, series, otherAxes), points: [point] });
+    else
+      groups.set(key, { name: nameOf(grid, point, series, otherAxes), ...axesAt(grid, point, names), points: [point] });
   }
   return [...groups.values()];
+}
+
+/** The field `axes` of a series. A searched setting that a trial does not use is NaN, and is left out. */
+export function axesAt(
+  grid: Results['grid'],
+  point: number,
+  names: readonly string[] = grid.axes.map(({ name }) => name),
+): Pick<ChartSeries, 'axes'> {
+  const values = names
+    .map((name) => [name, axisValueAt(grid, point, name)] as const)
+    .filter(([, value]) => typeof value !== 'number' || Number.isFinite(value));
+  return values.length > 0 ? { axes: Object.fromEntries(values) } : {};
 }
 
 export function distinguishingAxes(
@@ -145,6 +162,12 @@ export function distinguishingAxes(
     [...bySeries, ...placed, ...(facet ? [facet.axis] : [])].flatMap((axis) => [axis, ...along(axis)]),
   );
   const otherAxes = grid.axes.filter(({ name }) => read.has(name) && !told.has(name));
+  if (chart.kind === 'bar' && placed.length === 1 && series.length === 0) {
+    // Variations of a baseline form no grid, so each gets a series of its own.
+    const line = grid.companions(placed[0]).filter((name) => grid.valuesOf(name).length > 1);
+    if (otherAxes.some(({ name }) => line.includes(name)) && ownAxesOfRows(line, grid))
+      return { series, otherAxes: grid.axes.filter((axis) => otherAxes.includes(axis) || axis.name === placed[0]) };
+  }
   if (chart.kind !== 'table') return { series, otherAxes };
   // The trials of a search form one tuple, in which values repeat. Two trials must not share a cell.
   const shown = [...placed, ...otherAxes.map(({ name }) => name)];

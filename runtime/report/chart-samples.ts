@@ -7,20 +7,20 @@ import type { Sample } from '../api/chart.ts';
 import type { Value } from '../api/expr.ts';
 import type { Chart, Experiment, Figure } from '../api/plan.ts';
 import { CLOCKS } from '../api/training.ts';
+import { figuresIn } from '../base/expr/chart-figures.ts';
 import type { Scope } from '../base/expr/evaluate.ts';
 import { namesIn, namesRead } from '../base/expr/walk.ts';
 import { PROGRESS_METRICS } from '../charts/drawing/progress-metrics.ts';
 import { PLACE } from './chart-groups.ts';
 import { type CurveSamples, curveSamples } from './curves/curve-samples.ts';
+import { mayDrawCurves, requestedDrawing } from './curves/progress-line.ts';
 import { type Asked, STEP, sampleAt, valuesAt } from './point-samples.ts';
 import type { Results } from './results.ts';
 import { cellOf } from './rows.ts';
 import { createBoundFinder } from './statistics/bisection-bounds.ts';
-import { createConstancyTest } from './statistics/constant-metrics.ts';
-import { samplesIn } from './statistics/curves.ts';
 import { createEstimator } from './statistics/estimates.ts';
 import { createQuantities, withoutRaw } from './statistics/quantities.ts';
-import { takenNames, visibleMetrics } from './visible-metrics.ts';
+import { takenNames } from './visible-metrics.ts';
 
 /** The name that only charts have for the coordinates of a particle. */
 const PARTICLE = 'particle';
@@ -34,7 +34,7 @@ export type SampledOver = 'points' | 'steps' | 'particles';
 export function sampledOver(
   figures: Readonly<Record<string, Figure>>,
   experiment: Experiment,
-  { kind, drawsCurves }: Chart,
+  chart: Chart,
 ): SampledOver {
   const { columns, computed = [], trace, particles } = experiment;
   const taken = takenNames(experiment);
@@ -51,41 +51,27 @@ export function sampledOver(
     );
   const read = namesOf(Object.values(figures));
   if (particles && read.has(PARTICLE)) return 'particles';
+  const draw = requestedDrawing(chart);
+  if (draw) return draw === 'curves' ? 'steps' : 'points';
+  const { kind, drawsCurves } = chart;
   const placed = namesOf(Object.hasOwn(figures, PLACE) ? [figures[PLACE]] : []);
   const growing = kind === 'line' ? PROGRESS_METRICS : CLOCKS;
   return read.has(STEP) || ((trace || drawsCurves) && growing.some((name) => placed.has(name))) ? 'steps' : 'points';
 }
 
-/**
- * Without a trace, a line over `wallClock` shows final values if the runs have no curve of one of its metrics, or if y
- * cannot change during a run, such as an axis or `max(accuracy, over: step)`.
- */
-export function withStoredCurves(chart: Chart, experiment: Experiment, { finished, quantities }: Results): Chart {
-  const { drawsCurves, ...plain } = chart;
-  if (!drawsCurves || experiment.trace) return chart;
-  const [ofX, ofY] = [chart.args[PLACE], chart.args.y].map((arg) =>
-    arg?.is === 'figure' ? [...namesIn(quantities.resolve(arg.figure.expr))].map(withoutRaw) : [],
-  );
-  const read = new Set([...ofX, ...ofY]);
-  const curves = finished.flatMap((run) => run?.trace ?? run?.course ?? []);
-  const hasCurve = (name: string): boolean => curves.some((curve) => samplesIn(curve, name));
-  if (curves.length > 0 && !ofY.some(hasCurve)) return plain;
-  const isConstant = createConstancyTest(experiment);
-  const isLacking = ({ name }: { readonly name: string }): boolean =>
-    read.has(name) && !isConstant({}, name) && !hasCurve(name);
-  return visibleMetrics(experiment).some(isLacking) ? plain : chart;
-}
-
 export function isOverSteps(chart: Chart, experiment: Experiment): boolean {
   const figures = Object.entries(chart.args).flatMap(([name, arg]) =>
-    arg.is === 'figure' ? [[name, arg.figure]] : [],
+    arg.is === 'figure' || name === 'y' ? figuresIn(arg).map((figure, i) => [i === 0 ? name : name + i, figure]) : [],
   );
   return sampledOver(Object.fromEntries(figures), experiment, chart) === 'steps';
 }
 
-/** Whether a chart draws curves, which all runs then have to keep. */
+/** Whether a chart can draw curves, which all runs then have to keep. */
+export const needsCurves = (chart: Chart, experiment: Experiment): boolean =>
+  isOverSteps(chart, experiment) || mayDrawCurves(chart, experiment);
+
 export const hasChartOverSteps = (experiment: Experiment): boolean =>
-  experiment.charts.some((chart) => isOverSteps(chart, experiment));
+  experiment.charts.some((chart) => needsCurves(chart, experiment));
 
 /** The samples of one group, in order. `pointsRead` receives the points whose runs they show. */
 export function samplesOf(

@@ -1,54 +1,50 @@
 /** Builds charts as data: evaluates the figures of a chart and passes them to its kind, which arranges them. */
 
+import type { AxisInfo, ChartData, ChartDescriptor, ChartValue, SampleGroup } from '../api/chart.ts';
+import type { Chart, ChartArg, Experiment } from '../api/plan.ts';
 import type {
-  AxisInfo,
-  ChartData,
-  ChartDescriptor,
-  ChartValue,
-  FigureInfo,
-  ListedFigure,
-  SampleGroup,
-} from '../api/chart.ts';
-import type { MeasuredRow } from '../api/measurement.ts';
-import type { Chart, ChartArg, Experiment, Figure } from '../api/plan.ts';
-import type { ChartModel, ChartModelAxis, HeatmapModel, SeriesChartModel, TableSummary } from '../api/report.ts';
+  ChartModel,
+  ChartModelAxis,
+  ChartSeries,
+  HeatmapModel,
+  SeriesChartModel,
+  TableSummary,
+} from '../api/report.ts';
 import type { ChartRecord } from '../api/run.ts';
 import { toAxisValue } from '../base/expr/axis-values.ts';
 import { extent } from '../base/numbers/extent.ts';
 import { textsOf } from '../charts/build/params.ts';
-import { chartPlace } from '../charts/build/series.ts';
-import { joinTables, orderedHeadings } from '../charts/build/summary.ts';
+import { joinTables } from '../charts/build/summary.ts';
 import { joinFacets } from '../charts/drawing/facets.ts';
 import { goalOf } from '../charts/drawing/metric-goal.ts';
-import { valueHeadings } from '../charts/drawing/short-labels.ts';
 import { COLUMN_WIDTHS } from '../charts/files/figure-size.ts';
-import { networkDetail } from '../charts/network/network-detail.ts';
 import { CHART_KINDS } from '../plugins/chart-kinds.ts';
 import { withBandLimits } from './band-limits.ts';
-import { distinguishingAxes, type Group, groupsOf, PLACE } from './chart-groups.ts';
-import { networksIn, noteOnBisection, withNetworkColumns } from './chart-networks.ts';
-import { type SampledOver, sampledOver, samplesOf, withStoredCurves } from './chart-samples.ts';
+import { chartData, infoOf } from './chart-data.ts';
+import { facetsOver } from './chart-facets.ts';
+import { noteOnBisection } from './chart-networks.ts';
 import type { CurveFacts } from './curves/curve-samples.ts';
 import { withCurveSummaries } from './curves/curve-summaries.ts';
 import { noteOnCallsWithoutCurve } from './curves/curves-of-calls.ts';
+import { decideDrawing } from './curves/line-drawing.ts';
+import { isLineOfTraining, requestedDrawing } from './curves/progress-line.ts';
 import { withNote } from './empty-note.ts';
 import { withEngines } from './engines/engine-marks.ts';
 import { figureCaption } from './figure-caption.ts';
 import { incompleteRuns } from './incomplete-runs.ts';
-import { labelMixedPositions } from './label-mixed-positions.ts';
-import { measuredGroups } from './measured.ts';
 import { countMissing, withGaps } from './missing-values.ts';
-import { type Asked, askedFor } from './point-samples.ts';
-import { axisValueAt, type Results } from './results.ts';
+import type { Results } from './results.ts';
 import { NOTE_ON_ROUGH_LINE } from './rough-values.ts';
-import { endsEarly } from './statistics/outcomes.ts';
+import { chartsOfQuantities, withCommonAxis } from './several-quantities.ts';
 import { isCostUnderBudget } from './training-target.ts';
 import { withUnreached } from './unreached-marks.ts';
 
 /** `place` is the index of the chart in the experiment. */
-export function createChart(chart: Chart, place: number, results: Results, experiment: Experiment): ChartModel {
-  const kind = builtInKind(chart);
-  if (!kind) return fromOutside(chart, results.charts.get(place));
+export function createChart(written: Chart, place: number, results: Results, experiment: Experiment): ChartModel {
+  const kind = builtInKind(written);
+  if (!kind) return fromOutside(written, results.charts.get(place));
+  const { chart, lacking } = decideDrawing(written, experiment, results);
+  const draw = isLineOfTraining(chart, experiment) ? requestedDrawing(chart) : undefined;
   const pointsRead = new Set<number>();
   const { value } = chart.args;
   const values = chartValues(chart, results);
@@ -56,9 +52,17 @@ export function createChart(chart: Chart, place: number, results: Results, exper
   const curves = new Map<SampleGroup, CurveFacts>();
   const groups: SampleGroup[] = [];
   const dataOf: DataOf = (own, shown) => {
-    const data = chartData(own, kind, shown, experiment, { pointsRead, siblings, curves });
-    groups.push(...data.groups);
-    return { data, facts: data.groups.map((group) => curves.get(group)) };
+    const parts = chartsOfQuantities(own, shown).map(({ chart: ofQuantity, quantity }): PlotData => {
+      const axesOfGroups: ChartSeries['axes'][] = [];
+      const data = chartData(ofQuantity, kind, shown, experiment, { pointsRead, siblings, curves, axesOfGroups });
+      groups.push(...data.groups);
+      return {
+        data: quantity ? namedAfter(quantity, data) : data,
+        facts: data.groups.map((group) => curves.get(group)),
+        identities: axesOfGroups.map((axes) => ({ ...(axes && { axes }), ...(quantity && { quantity }) })),
+      };
+    });
+    return joinQuantities(parts);
   };
   const build = (own: Chart): ChartModel => modelOf(withoutBestCost(own, experiment, results), kind, results, dataOf);
   const model =
@@ -86,19 +90,20 @@ export function createChart(chart: Chart, place: number, results: Results, exper
     typeof values.caption === 'string'
       ? values.caption
       : (model.kind !== 'heatmap' &&
-          figureCaption(model, { groups, curves, pointsRead, band: values.band }, results)) ||
+          figureCaption(model, { groups, curves, pointsRead, band: values.band, draw, lacking }, results)) ||
         undefined;
   const isCounted =
     model.kind !== 'heatmap' && !model.note && curves.size === 0 && results.nFinished === results.finished.length;
   const nMissing = isCounted ? countMissing(groups) : 0;
   const annotated: ChartModel = {
     ...withBandLimits(model, chart, groups, results),
+    ...(draw && { draw }),
     ...(caption !== undefined && { caption }),
     ...(incomplete && { incomplete }),
     ...(nMissing > 0 && { nMissing }),
     ...(ofBounds && { hasBounds: true }),
   };
-  return asFigure(withEngines(annotated, chart, results, experiment), values);
+  return asFigure(withEngines(annotated, withCommonAxis(chart), results, experiment), values);
 }
 
 function withoutBestCost(chart: Chart, experiment: Experiment, results: Results): Chart {
@@ -112,13 +117,33 @@ interface PlotData {
   readonly data: ChartData;
   /** For each group that is a curve. */
   readonly facts: readonly (CurveFacts | undefined)[];
+  /** What each group stands for. */
+  readonly identities: readonly Pick<ChartSeries, 'axes' | 'quantity'>[];
 }
+
+function namedAfter(quantity: string, data: ChartData): ChartData {
+  const named = (group: SampleGroup): SampleGroup => ({
+    ...group,
+    name: group.name ? `${group.name}, ${quantity}` : quantity,
+  });
+  return { ...data, groups: data.groups.map(named), measured: data.measured.map(named) };
+}
+
+const joinQuantities = (parts: readonly PlotData[]): PlotData => ({
+  data: {
+    ...parts[0].data,
+    groups: parts.flatMap(({ data }) => data.groups),
+    measured: parts.flatMap(({ data }) => data.measured),
+  },
+  facts: parts.flatMap(({ facts }) => facts),
+  identities: parts.flatMap(({ identities }) => identities),
+});
 
 type DataOf = (chart: Chart, results: Results) => PlotData;
 
 function modelOf(chart: Chart, kind: ChartDescriptor, results: Results, dataOf: DataOf): ChartModel {
   const { facet, ...args } = chart.args;
-  const values = chartValues(chart, results);
+  const values = chartValues(withCommonAxis(chart), results);
   if (facet?.is !== 'axis') return plotOf(kind, values, dataOf(chart, results), results, true);
   const facets = facetsOver(facet.name, results).map((one) => ({
     ...one,
@@ -138,23 +163,11 @@ function modelOf(chart: Chart, kind: ChartDescriptor, results: Results, dataOf: 
     return { ...whole, facets: { axis: facet.name, plots } };
   }
   const scaled = { ...values, xScale: whole.x.scale, yScale: whole.y.scale };
-  const plots = facets.map(({ value, title, data, facts }) => ({
+  const plots = facets.map(({ value, title, data, facts, identities }) => ({
     value,
-    model: plotOf(kind, scaled, { data: { ...data, title }, facts }, results, false) as SeriesChartModel,
+    model: plotOf(kind, scaled, { data: { ...data, title }, facts, identities }, results, false) as SeriesChartModel,
   }));
   return joinFacets(chart.title, facet.name, plots);
-}
-
-/** The plots of a grid over an axis, each with the results that it shows. They are ordered like the columns of a table. */
-export function facetsOver(axis: string, results: Results) {
-  const { grid } = results;
-  const values = orderedHeadings(grid.valuesOf(axis).map(toAxisValue));
-  const places = values.map((value) => chartPlace(value) ?? '');
-  const titles = valueHeadings({ unit: '', ...grid.axes.find(({ name }) => name === axis), label: axis }, places);
-  return values.map((value, i) => {
-    const has = (point: number): boolean => axisValueAt(grid, point, axis) === value;
-    return { value: places[i], title: titles[i], results: { ...results, facet: { axis, value, has } } };
-  });
 }
 
 type Values = Readonly<Record<string, unknown>>;
@@ -163,7 +176,7 @@ type Values = Readonly<Record<string, unknown>>;
 function plotOf(
   kind: ChartDescriptor,
   values: Values,
-  { data, facts }: PlotData,
+  { data, facts, identities }: PlotData,
   results: Results,
   isAlone: boolean,
 ): ChartModel {
@@ -182,7 +195,8 @@ function plotOf(
     const { chosen, endsEarly, samples }: Partial<SampleGroup> = (one.role === undefined && data.groups[i]) || {};
     const points =
       samples && model.kind === 'line' && !facts[i] && !model.contours ? withGaps(one.points, samples) : one.points;
-    return { ...one, points, ...(chosen && { chosen }), ...(endsEarly && { endsEarly }) };
+    const identity = one.role === undefined && identities[i];
+    return { ...one, points, ...identity, ...(chosen && { chosen }), ...(endsEarly && { endsEarly }) };
   });
   if (model.kind !== 'line' || !facts.some(Boolean)) return { ...model, series };
   return { ...model, series: withCurveSummaries(series, facts, isAlone ? goalOf(model.y) : undefined) };
@@ -266,140 +280,4 @@ function argumentValue(arg: ChartArg, results: Results): ChartValue | readonly C
     case 'measured':
       return undefined;
   }
-}
-
-function infoOf({ expr, label, unit }: Figure, { quantities }: Results): FigureInfo {
-  const better = quantities.directionOf(expr);
-  return { label, unit, ...(better && { better }) };
-}
-
-interface SharedByParts {
-  /** Receives the points whose runs the chart shows. */
-  readonly pointsRead: Set<number>;
-  /** All quantities of a table, which together decide its rows. */
-  readonly siblings: readonly Figure[];
-  /** Receives the facts of the groups that are curves. */
-  readonly curves: Map<SampleGroup, CurveFacts>;
-}
-
-/** The evaluated figures of a chart. */
-export function chartData(
-  chart: Chart,
-  kind: ChartDescriptor,
-  results: Results,
-  experiment: Experiment,
-  { pointsRead, siblings, curves }: SharedByParts = { pointsRead: new Set(), siblings: [], curves: new Map() },
-): ChartData {
-  const entries = Object.entries(chart.args);
-  const figures = Object.fromEntries(
-    entries.flatMap(([param, arg]) => (arg.is === 'figure' ? [[param, arg.figure]] : [])),
-  );
-  const axes = Object.fromEntries(entries.flatMap(([param, arg]) => (arg.is === 'axis' ? [[param, arg.name]] : [])));
-  const asked = askedFor(
-    figures,
-    axes,
-    Object.keys(figures).filter((param) => kind.params[param]?.spread),
-  );
-  const over = sampledOver(figures, experiment, withStoredCurves(chart, experiment, results));
-  const context: Sampling = { chart, over, results, experiment, pointsRead, curves };
-  const unitOfAxis = (figure: Figure | undefined): string =>
-    experiment.axes.flatMap(({ axes: both }) => both).find(({ name }) => name === figure?.label)?.unit ?? '';
-  const amounts = Object.entries(figures).flatMap(([param, figure]) => (param === PLACE ? [] : [figure]));
-  const rows = entries
-    .flatMap(([, arg]) => (arg.is === 'measured' ? arg.rows : []))
-    .filter((row) => isInFacet(row, results));
-  const titled = (figure: Figure, param: string, index: number): Figure => {
-    const titles = chart.args[param];
-    return {
-      ...figure,
-      label:
-        (titles?.is === 'value' && kind.params[param]?.takesSeveral && textsOf(titles.value)[index]) || figure.label,
-    };
-  };
-  const detail = networkDetail(kind, chart.args);
-  return {
-    title: chart.title,
-    groups: labelMixedPositions(
-      sampled(groups([...amounts, ...siblings], context), asked, context),
-      PLACE,
-      unitOfAxis(figures[PLACE]),
-    ),
-    lists: Object.fromEntries(
-      entries.flatMap(([param, arg]) =>
-        arg.is === 'figures'
-          ? [[param, arg.figures.map((figure, i) => listed(param, titled(figure, `${param}Title`, i), asked, context))]]
-          : [],
-      ),
-    ),
-    measured:
-      rows.length === 0
-        ? []
-        : measuredGroups(
-            rows,
-            asked,
-            experiment.columns,
-            distinguishingAxes(chart, amounts, results, experiment.columns, over === 'points'),
-          ),
-    field: fieldIn(results),
-    ...(detail && { networks: networksIn(detail, results, experiment) }),
-  };
-}
-
-/** Measurements without a column for the axis of a grid appear in all of its plots. */
-const isInFacet = ({ values, words }: MeasuredRow, { facet }: Results): boolean =>
-  !facet || (values[facet.axis] ?? words?.[facet.axis] ?? facet.value) === facet.value;
-
-interface Sampling extends Omit<SharedByParts, 'siblings'> {
-  readonly chart: Chart;
-  readonly over: SampledOver;
-  readonly results: Results;
-  readonly experiment: Experiment;
-}
-
-function groups(figures: readonly Figure[], { chart, over, results, experiment }: Sampling): readonly Group[] {
-  const columns = chart.kind === 'table' ? withNetworkColumns(experiment) : experiment.columns;
-  return groupsOf(chart, figures, results, columns, over === 'points');
-}
-
-function sampled(
-  found: readonly Group[],
-  asked: Asked,
-  { over, results, experiment, pointsRead, curves }: Sampling,
-): SampleGroup[] {
-  return found.map(({ name, points }) => {
-    const chosen = points.length === 1 && results.chosenAt?.(points[0]);
-    const read = new Set<number>();
-    const { samples, facts } = samplesOf(points, asked, over, results, experiment, read);
-    for (const point of read) pointsRead.add(point);
-    const isCut =
-      over === 'steps' && read.size > 0 && [...read].every((point) => results.outcomesAt(point).some(endsEarly));
-    const group: SampleGroup = { name, samples, ...(chosen && { chosen }), ...(isCut && { endsEarly: true }) };
-    if (facts) curves.set(group, facts);
-    return group;
-  });
-}
-
-/**
- * A figure of a list, with its own groups, at the positions of the chart. In a chart of particles it is evaluated per
- * run.
- */
-function listed(param: string, figure: Figure, { figures }: Asked, context: Sampling): ListedFigure {
-  const own: Sampling = { ...context, over: context.over === 'particles' ? 'points' : context.over };
-  const place = figures[PLACE];
-  const asked = askedFor({ ...(place && own.over === context.over && { [PLACE]: place }), [param]: figure }, {}, []);
-  const withoutSeries = {
-    ...context.chart,
-    args: Object.fromEntries(Object.entries(context.chart.args).filter(([, arg]) => arg.is !== 'axis')),
-  };
-  return {
-    ...infoOf(figure, context.results),
-    groups: sampled(groups([figure], { ...own, chart: withoutSeries }), asked, own),
-  };
-}
-
-/** From the first run that has it; all runs of one problem have the same field. */
-function fieldIn({ finished, facet }: Results): ChartData['field'] {
-  for (const record of finished)
-    if (record?.type === 'summary' && record.field && facet?.has(record.point) !== false) return record.field;
-  return null;
 }

@@ -12,11 +12,12 @@ import { CHART_KINDS } from '../plugins/chart-kinds.ts';
 import { describeChart } from './answers/chart-answer.ts';
 import { createChart } from './charts.ts';
 import { createStudy } from './comparison/study.ts';
-import { chartLineOf, isHistory } from './default-charts/chart-line.ts';
+import { chartLineOf, isHistory, keepsRuns } from './default-charts/chart-line.ts';
 import { withComparableSeries } from './default-charts/coupled-axes.ts';
 import { historyChart } from './default-charts/training-chart.ts';
 import { NOTHING_ABOVE_0 } from './empty-note.ts';
 import { finishedPoints } from './finished-points.ts';
+import { withLooks } from './looks/with-looks.ts';
 import { shownIn } from './search/create-search-report.ts';
 import { trialsChart } from './search/trials-chart.ts';
 import { resultsOfView, type View } from './search/views.ts';
@@ -32,13 +33,14 @@ export interface WrittenChart {
 
 /** Arguments that describe what another argument draws: they are dropped when it draws something else. */
 export const DESCRIBING: Readonly<Partial<Record<keyof ChartChoice, readonly string[]>>> = {
-  x: ['title', 'xReference', 'xReferenceTitle', 'caption', 'xTitle', 'over', 'xMin', 'xMax'],
+  x: ['title', 'xReference', 'xReferenceTitle', 'caption', 'xTitle', 'over', 'xMin', 'xMax', 'draw'],
   y: ['title', 'reference', 'referenceTitle', 'caption', 'yTitle', 'over', 'yMin', 'yMax'],
   value: ['title', 'caption', 'valueTitle', 'valueMin', 'valueMax'],
 };
 
 export function drawChosen(chart: WrittenChart, choice: ChartChoice, view: View): ChartModel {
-  return withShownUnits(drawnWith(chart, choice, view), view.experiment);
+  const [drawn] = withLooks([drawnWith(chart, choice, view)], view.experiment);
+  return withShownUnits(drawn, view.experiment);
 }
 
 function drawnWith({ place, model }: WrittenChart, choice: ChartChoice, view: View): ChartModel {
@@ -48,7 +50,8 @@ function drawnWith({ place, model }: WrittenChart, choice: ChartChoice, view: Vi
   const own = !isKnown && model.kind !== 'heatmap' && withoutLine(model, choice, view);
   if (own) return restyled(own === model ? own : { ...own, sentences: [] }, choice);
   const chart = isKnown ? chosenChart(written, choice, experiment) : chartOf(model, choice, experiment, !written);
-  const shown = experiment.search ? shownIn(chart, experiment, records) : view;
+  const tuning = !written && keepsRuns(model, choice) ? tuningOf(experiment, records) : undefined;
+  const shown = tuning?.best ?? (experiment.search ? shownIn(chart, experiment, records) : view);
   const results = resultsOfView(shown);
   const isDefaultSweep = !written && !experiment.search && chart.kind !== 'heatmap';
   const drawn = createChart(
@@ -63,6 +66,7 @@ function drawnWith({ place, model }: WrittenChart, choice: ChartChoice, view: Vi
 /** Default charts that show more than a `chart` line can, such as histories without a trace, or a Pareto front. */
 function withoutLine(model: SeriesChartModel, choice: ChartChoice, view: View): SeriesChartModel | undefined {
   const { experiment, records } = view;
+  if (choice.draw === 'final') return undefined;
   const { x = model.x.label, y = model.y.label } = choice;
   const scaled = (chart: SeriesChartModel) => ({ ...chart, y: { ...chart.y, scale: model.y.scale } });
   if (!model.isStacked && x === model.x.label && y === model.y.label && choice.series === undefined) return model;

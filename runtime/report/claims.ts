@@ -4,7 +4,7 @@
  */
 
 import type { Expr } from '../api/expr.ts';
-import { isOperation, operationOf } from '../api/operations.ts';
+import { isOperation } from '../api/operations.ts';
 import type { Claim, Column, Experiment, Place } from '../api/plan.ts';
 import type { ClaimResult } from '../api/report.ts';
 import type { AxisValue } from '../api/run.ts';
@@ -15,6 +15,7 @@ import { digitsBeside } from '../base/units/distinct-digits.ts';
 import { DIGITS, formatQuantity } from '../base/units/format.ts';
 import { systemOf, unitBesideLimit } from '../base/units/measured-text.ts';
 import { type Assessment, assess, type Known, worse } from './assess.ts';
+import { bytesShownAs } from './byte-system.ts';
 import { freeAxes } from './free-axes.ts';
 import { assessAtEnds, hasRanges } from './plans/ends-of-ranges.ts';
 import { axisValueAt, type Results } from './results.ts';
@@ -125,10 +126,13 @@ function restsOnOneSeed(
 type Sides = Pick<Known, 'measured' | 'limit' | 'unit'>;
 
 /** Both sides get the same system of units, and more digits if they are close. */
-function precisionOf({ measured, limit, unit }: Sides, { run }: Experiment): Pick<ClaimResult, 'digits' | 'shownAs'> {
+function precisionOf(
+  { measured, limit, unit }: Sides,
+  experiment: Experiment,
+): Pick<ClaimResult, 'digits' | 'shownAs'> {
   const digits = digitsBeside(measured, limit, unit);
   const own = systemOf(measured, unit);
-  const system = (unit === 'B' && operationOf(run).bytesShownAs) || systemOf(limit, unit) || own;
+  const system = (unit === 'B' && bytesShownAs(experiment)) || systemOf(limit, unit) || own;
   if (system !== undefined && system !== 'GiB' && system !== 'GB/s')
     return { ...(digits > DIGITS && { digits }), shownAs: system };
   // Stated digits select the usual system.

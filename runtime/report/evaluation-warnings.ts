@@ -10,7 +10,8 @@ import { calledExprs, namesRead, subexpressions } from '../base/expr/walk.ts';
 import { groupBy } from '../base/group-by.ts';
 import { counted } from './answers/words.ts';
 import { figuresOf } from './asked-columns.ts';
-import { isOverSteps, withStoredCurves } from './chart-samples.ts';
+import { isOverSteps } from './chart-samples.ts';
+import { decideDrawing } from './curves/line-drawing.ts';
 import type { Results } from './results.ts';
 import { cellOf } from './rows.ts';
 import { curveOf, indexAt, samplesIn } from './statistics/curves.ts';
@@ -86,7 +87,7 @@ function failuresOutsideOfRows(results: Results, experiment: Experiment): readon
   for (const { expr } of search?.goals ?? []) if (hasCall(expr)) addFailures(expr, 'the goal', false);
   for (const chart of charts) {
     for (const expr of figuresOf(chart).filter(reachesCall)) {
-      if (isOverSteps(withStoredCurves(chart, experiment, results), experiment))
+      if (isOverSteps(decideDrawing(chart, experiment, results).chart, experiment))
         addFailures(expr, 'a part of a curve', true);
       else if (hasCall(expr)) addFailures(expr, 'a chart', false);
     }

@@ -62,16 +62,23 @@ export function labelsOf(points: readonly Pick<FinishedPoint, 'point'>[], result
   return shortLabels(names).slice(0, points.length);
 }
 
-/** Of axes that vary together, a text or a kind that differs in every row stands for the others. */
-export function namingAxes({ grid }: Results): ReadonlySet<string> {
+/** Of axes that vary together, one that differs in every row stands for the others: a `series`, a text, or a kind. */
+export function namingAxes({ grid, seriesAxes }: Results): ReadonlySet<string> {
   // Not `determinesRow`, which holds for every setting of a search.
   const isName = (axis: string): boolean => {
-    if (typeof grid.valueAt(0, axis) === 'number' || grid.companions(axis).length === 1) return false;
+    if (grid.companions(axis).length === 1) return false;
     const rowAt = grid.keyBy(grid.companions(axis));
     return (
       new Set(Array.from({ length: grid.nPoints }, (_, point) => rowAt(point))).size === grid.valuesOf(axis).length
     );
   };
   const names = grid.axes.map(({ name }) => name);
-  return new Set(names.filter((axis) => (grid.companions(axis).find(isName) ?? axis) === axis));
+  const typeOf = (axis: string): string => typeof grid.valueAt(0, axis);
+  const preferred = [
+    ...seriesAxes.filter((axis) => names.includes(axis)),
+    ...names.filter((axis) => typeOf(axis) === 'string'),
+    ...names.filter((axis) => typeOf(axis) !== 'number'),
+  ];
+  const nameOfLine = (axis: string) => preferred.find((one) => grid.companions(axis).includes(one) && isName(one));
+  return new Set(names.filter((axis) => (nameOfLine(axis) ?? axis) === axis));
 }

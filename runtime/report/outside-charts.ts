@@ -1,9 +1,11 @@
 /** Builds charts of plugin kinds, once at the end of a run, in processes that load plugins. */
+
 import type { Catalog } from '../api/descriptor.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { ChartRecord, RunRecord } from '../api/run.ts';
 import { EvaluationError } from '../base/expr/evaluate.ts';
-import { chartData, chartValues, isFromOutside } from './charts.ts';
+import { chartData } from './chart-data.ts';
+import { chartValues, isFromOutside } from './charts.ts';
 import { collectResults } from './results.ts';
 import { shownIn } from './search/create-search-report.ts';
 

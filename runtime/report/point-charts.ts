@@ -31,8 +31,8 @@ export interface PointCurve {
 
 export function pointCharts({ curve, metrics, units, measures = [] }: PointCurve): readonly SeriesChartModel[] {
   const { steps, values } = curve;
-  const others = [...COUNTERS, ...measures, ...measures.flatMap(rangeNames)];
-  const moving = Object.keys(values).filter((name) => !others.includes(name) && differ(values[name]));
+  const others = [...measures, ...measures.flatMap(rangeNames)];
+  const moving = changingMetrics(values).filter((name) => !others.includes(name));
   const own = measures.filter((name) => Object.hasOwn(values, name));
   const axis = (label: string, scale: ChartModelAxis['scale']) => ({ label, unit: units.get(label) ?? '', scale });
 
@@ -60,6 +60,10 @@ export function pointCharts({ curve, metrics, units, measures = [] }: PointCurve
   const names = [...moving.slice(0, 1), ...own, ...moving.slice(1, MAX_METRICS)];
   return names.flatMap((name) => clocks.map((isTimed) => chartOf(name, isTimed)));
 }
+
+/** The metrics of a curve that are worth a chart. */
+export const changingMetrics = (values: Course['values']): readonly string[] =>
+  Object.keys(values).filter((name) => !COUNTERS.includes(name) && differ(values[name]));
 
 const differ = (values: Values): boolean => values.some((value) => value !== null && value !== values[0]);
 

@@ -43,6 +43,8 @@ export interface Results {
   /** The repeats over which means and folds go. */
   readonly repeatsOf: RepeatsOf;
   readonly columns: Experiment['columns'];
+  /** The axes that the charts of the file name as their `series`. */
+  readonly seriesAxes: readonly string[];
   readonly quantities: Quantities;
   outcomeOf(record: SummaryRecord | FailureRecord): Outcome;
   /** Of the runs of a point that have ended; none unless they are trainings. */
@@ -246,6 +248,7 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
     rawScopeAt,
     scopeAtEnd,
     columns,
+    seriesAxes: experiment.charts.flatMap(({ args: { series } }) => (series?.is === 'axis' ? series.name : [])),
     quantities,
     outcomeOf,
     outcomesAt,

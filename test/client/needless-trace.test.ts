@@ -12,7 +12,7 @@ describe('a chart that is written into the file', () => {
     assert.equal(traceOf('step', 'loss', CURVE), undefined);
     assert.equal(traceOf('step', 'bytesSent', CURVE), 2);
     assert.equal(traceOf('wallClock', 'loss', CURVE), undefined);
-    assert.equal(traceOf('wallClock', 'loss', CURVE.replace('"axes":{}', '"axes":{"lr":1}')), 2);
+    assert.equal(traceOf('wallClock', 'loss', CURVE.replace('"axes":{}', '"axes":{"lr":1}')), undefined);
     assert.equal(traceOf('step', 'loss', `${CURVE}${JSON.stringify(RUN)}\n`), 2);
   });
 });

@@ -72,7 +72,7 @@ export function createChartEditor(settings: ChartSettings, { onChange, onWrite }
       if (field.offered !== JSON.stringify(offers))
         field.list.replaceChildren(...offers.map(([value, text]) => element('option', { value }, text)));
       field.offered = JSON.stringify(offers);
-      const value = selected[field.name] ?? written;
+      const value = offers.find(([offered]) => offered === selected[field.name])?.[0] ?? written;
       if (field.list.value !== value) field.list.value = value;
     }
     choice = choiceOf(latest.written, latest.report, selected);

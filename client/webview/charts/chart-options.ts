@@ -1,4 +1,5 @@
 /** The options that *Choose axes* offers for a chart, and the choice that follows from the selected ones. */
+
 import type { ChartChoice } from '../../../runtime/api/chart.ts';
 import {
   type ChartModel,
@@ -7,6 +8,7 @@ import {
   type SeriesChartModel,
 } from '../../../runtime/api/report.ts';
 import { FORMS } from '../../../runtime/charts/drawing/chart-forms.ts';
+import { PROGRESS_METRICS } from '../../../runtime/charts/drawing/progress-metrics.ts';
 import { isHistory } from '../../../runtime/report/default-charts/chart-line.ts';
 import type { ChartContext } from './chart-card.ts';
 
@@ -17,6 +19,7 @@ export const OPTION_LABELS = {
   xScale: 'x scale',
   y: 'y axis',
   yScale: 'y scale',
+  draw: 'Lines show',
   fold: 'Repeated runs',
   series: 'Series',
   value: 'Colour',
@@ -45,6 +48,10 @@ const FOLDS: readonly Offer[] = [
   ['std', 'standard deviation'],
 ];
 const AS_WRITTEN = '=';
+const DRAWINGS: readonly Offer[] = [
+  ['curves', 'curves'],
+  ['final', 'final values'],
+];
 
 /** Only the options that have an effect with the `selected` values. */
 export function optionsOf(
@@ -73,10 +80,11 @@ export function optionsOf(
   const hasOwnSeries = isHistory(chart, { x: selected.x }) || (selected.x ?? x) === SEARCH_RUNS;
   return {
     kind: { offers: chart.isStacked ? [[STACKED, 'stacked bars'], ...KINDS] : KINDS, written: kind },
-    x: names([...(isHistory(chart) ? ['step'] : []), ...axes, ...metrics], x),
+    x: names([...(isHistory(chart) || chart.draw ? ['step'] : []), ...axes, ...metrics], x),
     ...(hasScale && { xScale: { offers: SCALES, written: chart.x.scale } }),
     y: names(metrics, written.name),
     yScale: { offers: SCALES, written: chart.y.scale },
+    ...((selected.kind ?? kind) === 'line' && drawingOption(chart, selected.x ?? x, metrics)),
     ...(hasSeeds && metrics.includes(selected.y ?? written.name) && { fold: { offers: FOLDS, written: written.fold } }),
     ...(axes.length > 0 &&
       !hasOwnSeries && {
@@ -85,12 +93,19 @@ export function optionsOf(
   };
 }
 
+/** With another x, the results decide what a line draws, so that is not known yet. */
+function drawingOption({ x: written, draw }: SeriesChartModel, x: string, metrics: readonly string[]) {
+  if (x === written.label) return draw && { draw: { offers: DRAWINGS, written: draw } };
+  const isProgress = metrics.includes('diverged') && metrics.includes(x) && PROGRESS_METRICS.includes(x);
+  return isProgress && { draw: { offers: [[AS_WRITTEN, 'automatic'] as const, ...DRAWINGS], written: AS_WRITTEN } };
+}
+
 /** The options that differ from the chart as it is written. */
 export function choiceOf(model: ChartModel, report: ChartContext, selected: Selected): ChartChoice {
   const options = optionsOf(model, report, selected);
   const changed = Object.entries(selected).filter(([name, value]) => {
     const option = options[name as OptionName];
-    return option !== undefined && option.written !== value;
+    return option !== undefined && option.written !== value && value !== AS_WRITTEN;
   });
   const { fold, ...choice }: Selected = Object.fromEntries(changed);
   const statistic = fold ?? options.fold?.written ?? 'mean';

@@ -65,7 +65,7 @@ export function tipText(
     place: `${place}, ${at(y.label, first.point.exactY, shownUnit(y))}`,
     lines: points.flatMap(({ point, index }) => {
       if (point.exactHeight === undefined || !contours)
-        return [{ series: index, name: series[index]?.name ?? '', figure: '' }];
+        return [{ series: index, name: seriesLooks(series)[index]?.label ?? '', figure: '' }];
       return [{ name: contours.value.label, figure: readableCell(point.exactHeight, contours.value.unit) }];
     }),
   };

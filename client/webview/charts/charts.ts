@@ -10,6 +10,7 @@ import { createEarlierRun, withEarlier } from '../earlier-run.ts';
 import { element } from '../element.ts';
 import { type ChartView, createChartView } from './chart-view.ts';
 import { figureImage } from './figure-image.ts';
+import { createSmallCharts } from './small-charts.ts';
 
 export interface Charts {
   readonly element: HTMLElement;
@@ -55,6 +56,7 @@ export function createCharts({
   const searchProgress = element('div', { class: 'charts' });
   const charts: ChartView[] = [];
   const earlier = createEarlierRun();
+  const small = createSmallCharts({ shown: () => charts[0]?.shown(), smoothing: () => settings[0]?.smoothing });
   let experiment: string | undefined;
   /** The last chart of the earlier run that was drawn with other options, per chart. */
   const redrawn: { readonly key: string; readonly model: Promise<ChartModel | null> }[] = [];
@@ -74,7 +76,11 @@ export function createCharts({
     return createChartView(
       {
         hidden: hidden[index],
-        onToggle,
+        onToggle() {
+          onToggle();
+          // The first chart draws itself after this call.
+          if (index === 0) queueMicrotask(small.redraw);
+        },
         onOpenPoint,
         onSave: () => onSave(index),
         onWrite: (choice) => onWrite(index, choice),
@@ -118,10 +124,13 @@ export function createCharts({
         const previousAnswer = index > 0 ? answerOf(wanted[index - 1]) : undefined;
         if (report) charts[index].show(model, { ...report, previousAnswer });
       });
+      if (small.element.previousElementSibling !== charts[0]?.element) charts[0]?.element.after(small.element);
+      small.show(isDrawable ? earlier.otherCurves() : []);
       return charts.length;
     },
     restyle() {
       for (const chart of charts) chart.restyle();
+      small.redraw();
     },
     shown: () => charts.flatMap((chart) => chart.shown() ?? []),
     image(index, width = charts[index]?.shown()?.width) {

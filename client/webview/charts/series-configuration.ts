@@ -6,8 +6,8 @@ import { coveredBy } from '../../../runtime/charts/drawing/coinciding.ts';
 import { thinnedSegments } from '../../../runtime/charts/drawing/decimate.ts';
 import { drawnAxes } from '../../../runtime/charts/drawing/drawn-axes.ts';
 import { isDrawn, segmentsOf } from '../../../runtime/charts/drawing/log-scale.ts';
-import { DOT_RADIUS, radiusOfSize, WIDER } from '../../../runtime/charts/drawing/marks.ts';
-import { isStrokes, type SeriesStyle } from '../../../runtime/charts/drawing/series-style.ts';
+import { DOT_RADIUS, hasPackedBars, radiusOfSize, WIDER } from '../../../runtime/charts/drawing/marks.ts';
+import { inkOfBar, isStrokes, type SeriesStyle } from '../../../runtime/charts/drawing/series-style.ts';
 import type { Theme } from '../theme.ts';
 import { barFill } from './bar-pattern.ts';
 import { categoryScale, including, numericScale, PADDING, rangeOf, zoomOf } from './chart-scales.ts';
@@ -35,7 +35,7 @@ export function seriesConfiguration(model: SeriesChartModel, drawing: Drawing): 
     const common = { label: series.name, hidden: series.isHidden === true, data };
     return style.hatch === undefined
       ? { ...common, ...points({ ...series, points: drawn }, style, model, theme, nAbove[index]) }
-      : { ...common, ...bars(style, theme, drawing.pixelRatio, model.series.length > 1) };
+      : { ...common, ...bars({ ...series, points: drawn }, style, model, drawing) };
   });
   return {
     type: isGrouped ? 'bar' : 'line',
@@ -160,14 +160,20 @@ function radiiOf({ points: all }: ChartSeries, marker: SeriesStyle['marker']): n
 const faded = (colour: string, opacity: number): string =>
   opacity === 1 ? colour : `color-mix(in srgb, ${colour} ${opacity * 100}%, transparent)`;
 
-function bars({ ink, hatch = 0 }: SeriesStyle, theme: Theme, pixelRatio: number, isBeside: boolean) {
+function bars(series: ChartSeries, { ink, hatch = 0 }: SeriesStyle, model: SeriesChartModel, drawing: Drawing) {
+  const { theme, pixelRatio } = drawing;
+  const perBar = <T>(of: (colour: string) => T): T | T[] =>
+    series.look?.bars
+      ? series.points.map(({ x }) => of(inkColour(inkOfBar(series, x, ink), theme)))
+      : of(inkColour(ink, theme));
   return {
-    backgroundColor: barFill(inkColour(ink, theme), hatch, theme, pixelRatio),
-    borderColor: inkColour(ink, theme),
+    backgroundColor: perBar((colour) => barFill(colour, hatch, theme, pixelRatio)),
+    borderColor: perBar((colour) => colour),
+    skipNull: hasPackedBars(model),
     borderWidth: 1.5,
     borderRadius: 2,
     maxBarThickness: 56,
-    categoryPercentage: isBeside ? 0.8 : 0.7,
+    categoryPercentage: model.series.length > 1 ? 0.8 : 0.7,
     barPercentage: 0.9,
     hoverBorderColor: theme.foreground,
   };

@@ -22,7 +22,7 @@ export function markOfPoint(model: SeriesChartModel, series: number, point: Draw
   const { x, y, contours } = model;
   const label = [model.series[series]?.name ?? '', ...chosenTexts(model.series[series] ?? {})].join(', ');
   // The whole line of a history belongs to one point.
-  if (isHistory(model)) return { label, at: {} };
+  if (isHistory(model) || model.draw === 'curves') return { label, at: {} };
   const height = contours && point.exactHeight !== undefined && { [contours.value.label]: point.exactHeight };
   return { label, at: { ...height, [y.label]: point.exactY, [x.label]: point.exactX } };
 }

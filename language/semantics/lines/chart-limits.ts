@@ -1,6 +1,8 @@
 /** Checks the limits of a chart, such as `xMin`, and replaces them by their values. */
+
 import type { ChartDescriptor } from '../../../runtime/api/chart.ts';
 import type { ChartArg, Figure } from '../../../runtime/api/plan.ts';
+import { figuresIn } from '../../../runtime/base/expr/chart-figures.ts';
 import { COLOUR_PARAMS, Y_LIMIT_PARAMS } from '../../../runtime/charts/build/params.ts';
 import type * as ast from '../../generated/ast.ts';
 import { type Context, constantOf } from '../context.ts';
@@ -38,10 +40,11 @@ export function withLimits(
 /** In `args`, the lower limit is a value once it has been checked. */
 function problemOf({ expr, unit }: Figure, axis: string, args: Args): string | undefined {
   const value = constantOf(expr);
-  const { [axis]: drawn, [`${axis}Scale`]: scale = args.scale, [`${axis}Min`]: min } = args;
+  const [drawn] = figuresIn(args[axis]);
+  const { [`${axis}Scale`]: scale = args.scale, [`${axis}Min`]: min } = args;
   if (typeof value !== 'number' || !Number.isFinite(value)) return 'must be a finite constant';
-  if (drawn?.is === 'figure' && drawn.figure.unit !== unit && value !== 0) {
-    return `must have the unit of \`${drawn.figure.label}\` (${drawn.figure.unit || 'none'})`;
+  if (drawn && drawn.unit !== unit && value !== 0) {
+    return `must have the unit of \`${drawn.label}\` (${drawn.unit || 'none'})`;
   }
   if (scale?.is === 'value' && scale.value === 'log' && value <= 0) return 'must be above 0 on a logarithmic axis';
   return min?.is === 'value' && value <= Number(min.value) ? `must be above \`${axis}Min\`` : undefined;

@@ -1,5 +1,7 @@
 /** Warns of charts that draw a value against itself, or whose limits and reference lines are percentages of a fraction. */
-import type { ChartArg, Figure } from '../../../runtime/api/plan.ts';
+
+import type { ChartArg } from '../../../runtime/api/plan.ts';
+import { figuresIn } from '../../../runtime/base/expr/chart-figures.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Context, constantOf, sourceText } from '../context.ts';
 import { code, replaceBy, warning } from '../issues.ts';
@@ -56,6 +58,3 @@ export function checkChartValues(
     });
   }
 }
-
-const figuresIn = (arg: ChartArg | undefined): readonly Figure[] =>
-  arg?.is === 'figure' ? [arg.figure] : arg?.is === 'figures' ? arg.figures : [];

@@ -17,7 +17,7 @@ import { describeType, type Type, UNKNOWN, unitOfType } from '../types.ts';
 import { canonicalText } from '../values/canonical-text.ts';
 import { elaborate, elaborateInPlace } from '../values/elaborate-expression.ts';
 import { withLimits } from './chart-limits.ts';
-import { drawsStoredCurves } from './curve-chart.ts';
+import { hasFittingQuantities } from './check-chart-quantities.ts';
 import { measuredIn } from './elaborate-measurement.ts';
 import { argumentsOf, wordOf } from './elaborate-statement.ts';
 import { namedAxis } from './named-axis.ts';
@@ -53,8 +53,8 @@ export function elaborateChart(
     !hasFewFacets(args.facet, found.args.get('facet'), context)
   )
     isWhole = false;
-  const curves = drawsStoredCurves(node, args.x, experiment, context) && { drawsCurves: true as const };
-  return isWhole && limited ? { kind: kind.name, title, args: limited, ...curves } : undefined;
+  if (!hasFittingQuantities(kind, args, found.args, experiment, context)) isWhole = false;
+  return isWhole && limited ? { kind: kind.name, title, args: limited } : undefined;
 }
 
 /** Warns of texts such as `referenceTitle` or `rowLabels` for which `reference` or `row` has no item. */

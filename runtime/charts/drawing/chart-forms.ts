@@ -72,7 +72,8 @@ export function styleOf(
   index: number,
 ): SeriesStyle {
   if (series.role === undefined) return FORMS[kind].style(series, seriesLooks(all)[index]);
-  const style = besideStyle(series, index);
+  const current = series.like === undefined ? undefined : seriesLooks(all)[series.like];
+  const style = besideStyle(series, index, current ?? series.look);
   if (series.role !== 'earlier' || FORMS[kind].isConnected) return style;
-  return { ...style, line: undefined, marker: { shape: 'circle', radius: 2.5 } };
+  return { ...style, line: undefined, marker: style.marker ?? { shape: 'circle', radius: 2.5 } };
 }

@@ -28,8 +28,13 @@ export interface LegendEntry {
 export function seriesLegend(chart: SeriesChartModel): readonly LegendEntry[] {
   const model = legendPlot(chart);
   const names = model.series.map(({ name }) => name);
+  // Bars with colours of their own are named at the axis.
+  const isOnly = model.series.filter(({ role }) => !role).length === 1;
   return names.flatMap((name, series) =>
-    name === '' || names.indexOf(name) < series || model.series[series].isHidden
+    name === '' ||
+    (isOnly && model.series[series].look?.bars) ||
+    names.indexOf(name) < series ||
+    model.series[series].isHidden
       ? []
       : [{ name, label: labelOf(model, series), series, sample: sampleOf(model, series) }],
   );
@@ -100,5 +105,8 @@ export function figureLegend(model: SeriesChartModel): readonly LegendEntry[] {
   const levels = levelLegend(model).map((entry, i) =>
     i === 0 ? { ...entry, label: `${model.contours?.value.label}: ${entry.label}` } : entry,
   );
-  return [...(named.length > 1 || model.series.some(({ isHidden }) => isHidden) ? named : []), ...levels];
+  return [
+    ...(named.length > 1 || model.series.some(({ isHidden, look }) => isHidden ?? look?.bars) ? named : []),
+    ...levels,
+  ];
 }

@@ -9,7 +9,7 @@ import { drawnAxes, groupLabel } from './drawn-axes.ts';
 import { hatched } from './hatch.ts';
 import { isDrawn, segmentsOf } from './log-scale.ts';
 import type { Plot } from './plot.ts';
-import { isStrokes, MOST_MARKED, type SeriesStyle } from './series-style.ts';
+import { inkOfBar, isStrokes, MOST_MARKED, type SeriesStyle } from './series-style.ts';
 import { type Point, type Rectangle, rectangle, type Shape } from './shape.ts';
 
 /** Area of the smallest mark relative to the largest, so that all stay visible. */
@@ -34,13 +34,27 @@ export const radiusOfSize = (size: number): number => LARGEST_RADIUS * Math.sqrt
 
 /** The bars of a group side by side. Measurements, earlier runs and hidden series have no room of their own. */
 export function barsBeside(
-  { series }: SeriesChartModel,
+  model: SeriesChartModel,
   room: number,
 ): { readonly width: number; left(index: number): number } {
+  const { series } = model;
   const bars = [...series.keys()].filter((index) => series[index].role === undefined && !series[index].isHidden);
-  const width = Math.min(WIDEST_BAR, (0.8 * room) / Math.max(1, bars.length));
-  return { width, left: (index) => (room - bars.length * width) / 2 + bars.indexOf(index) * width };
+  const isPacked = hasPackedBars(model);
+  const neighboursOf = (index: number): readonly number[] =>
+    isPacked ? bars.filter((other) => series[other].points[0].x === series[index].points[0]?.x) : bars;
+  const width = Math.min(WIDEST_BAR, (0.8 * room) / Math.max(1, ...bars.map((index) => neighboursOf(index).length)));
+  return {
+    width,
+    left: (index) => (room - neighboursOf(index).length * width) / 2 + neighboursOf(index).indexOf(index) * width,
+  };
 }
+
+/** If each series belongs to one group, the other groups leave no room for it. */
+export const hasPackedBars = ({ series, x }: SeriesChartModel): boolean =>
+  series.every(
+    ({ role, isHidden, axes = {}, points }) =>
+      role || isHidden || (Object.hasOwn(axes, x.label) && points.length === 1),
+  );
 
 export function marksOf(model: SeriesChartModel, plot: Plot): readonly Shape[] {
   const { isGrouped, isConnected } = FORMS[model.kind];
@@ -140,7 +154,7 @@ function barShapes(model: SeriesChartModel, index: number, { ink, hatch }: Serie
         height: Math.abs(foot - top),
       };
       const title = `${name}, ${groupLabel(x, shownUnit(xAxis))}: ${groupLabel(y, shownUnit(yAxis))}`;
-      return hatchedBar(bar, { ink, hatch }, title);
+      return hatchedBar(bar, { ink: inkOfBar(series[index], x, ink), hatch }, title);
     });
 }
 

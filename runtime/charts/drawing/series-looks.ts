@@ -1,14 +1,14 @@
-/** The label, colour and dash of each series. If the series differ in two axes, one has the colour and one the dash. */
-import type { ChartSeries } from '../../api/report.ts';
+/**
+ * The label, colour and dash of each series. For the charts of plugins and of earlier versions, they follow from the
+ * names: if the series differ in two axes, one has the colour and one the dash.
+ */
+
+import type { ChartSeries, SeriesLook } from '../../api/report.ts';
+import { GREEK_NAMES } from '../../base/text/latex-text.ts';
+import { TEX_SYMBOLS } from '../../base/text/tex-symbols.ts';
 import { columnsOf, shortLabels } from './short-labels.ts';
 
-export interface Look {
-  readonly label: string;
-  /** Index of the colour and of the marker. */
-  readonly colour: number;
-  /** Index of the dash of a line, or of the hatching of a bar. */
-  readonly pattern: number;
-}
+export type Look = SeriesLook;
 
 /** The number of colours that readers can tell apart. */
 export const MOST_COLOURS = 12;
@@ -28,9 +28,10 @@ function looksOf(series: readonly ChartSeries[]): readonly Look[] {
   const labels = shortLabels(names);
   const two = twoAxes(names);
   let own = -1;
-  return series.map(({ name, role, runLook }, index) => {
+  return series.map(({ name, role, look, runLook }, index) => {
     if (role !== undefined) return { label: name, colour: index, pattern: index };
     own++;
+    if (look) return look;
     return { label: labels[own], colour: two?.colours[own] ?? index, pattern: two?.patterns[own] ?? index, ...runLook };
   });
 }
@@ -60,8 +61,9 @@ export const labelledSeries = (series: readonly ChartSeries[]): readonly ChartSe
 export const chosenTexts = ({ chosen = {} }: Pick<ChartSeries, 'chosen'>): readonly string[] =>
   Object.entries(chosen).map(([name, value]) => `${name} = ${value}`);
 
-/** `momentum (lr = 0.1, beta = 0.9)`. */
+/** `momentum (lr = 0.1, β = 0.9)`, with the Greek letters of algorithm boxes. */
 export function withChosen(label: string, series: ChartSeries): string {
-  const chosen = chosenTexts(series);
+  const symbolOf = (name: string): string => (GREEK_NAMES.includes(name) && TEX_SYMBOLS.get(name)) || name;
+  const chosen = Object.entries(series.chosen ?? {}).map(([name, value]) => `${symbolOf(name)} = ${value}`);
   return chosen.length > 0 && !series.role ? `${label} (${chosen.join(', ')})` : label;
 }

@@ -79,18 +79,28 @@ export const pointsStyle = (_: ChartSeries, { colour, pattern }: Look): SeriesSt
   marker: pointMarker(pattern),
 });
 
-export const barsStyle = (_: ChartSeries, { colour, pattern }: Look): SeriesStyle => ({
-  ink: { series: colour },
+/** If each bar has its own colour, the series as a whole has none. */
+export const barsStyle = (_: ChartSeries, { colour, pattern, bars }: Look): SeriesStyle => ({
+  ink: bars ? 'axis' : { series: colour },
   hatch: pattern,
 });
+
+/** The colour of the bar at `x`, if it differs from its series. */
+export const colourOfBar = ({ look }: ChartSeries, x: number | string): number | undefined =>
+  look?.bars?.find((bar) => bar.x === x)?.colour;
+
+export function inkOfBar(series: ChartSeries, x: number | string, ofSeries: Ink): Ink {
+  const colour = colourOfBar(series, x);
+  return colour === undefined ? ofSeries : { series: colour };
+}
 
 function pointMarker(index: number) {
   const shape = MARKERS[index % MARKERS.length];
   return { shape, radius: RADIUS[shape] };
 }
 
-/** References, measurements and earlier runs look the same in all charts. */
-export function besideStyle({ role, points, like }: ChartSeries, index: number): SeriesStyle {
+/** References and measurements look the same in all charts. An earlier run has the colour and marker of `look`. */
+export function besideStyle({ role, points }: ChartSeries, index: number, look?: Look): SeriesStyle {
   if (role === 'reference') {
     return {
       ink: 'text',
@@ -100,11 +110,12 @@ export function besideStyle({ role, points, like }: ChartSeries, index: number):
     };
   }
   if (role === 'earlier') {
+    const colour = look?.colour ?? index;
     return {
-      ink: { series: like ?? index },
+      ink: look?.bars ? 'text' : { series: colour },
       opacity: PALE,
       line: { dash: [], width: 2 },
-      ...(points.length <= MOST_PALE && { marker: { shape: 'circle', radius: 2.5 } }),
+      ...(points.length <= MOST_PALE && { marker: { ...pointMarker(colour), radius: 2.5 } }),
     };
   }
   const shape = OUTLINES[index % OUTLINES.length];

@@ -95,7 +95,14 @@ function experimentOf(report: ExperimentReport, isOneOfMany: boolean): string {
     ({ message }) => `<p class="warning">Warning: ${withNames(message)}</p>`,
   );
   const head = `${heading}${answerFirst(report)}${warnings.join('')}<p class="faint">${about.join('<br>')}</p>`;
-  return `<section>${head}${drawings.join('')}${searchesOf(report)}${claimsOf(report)}${tableOf(report)}</section>`;
+  return `<section>${head}${drawings.toSpliced(1, 0, otherCurvesOf(report)).join('')}${searchesOf(report)}${claimsOf(report)}${tableOf(report)}</section>`;
+}
+
+function otherCurvesOf({ otherCurves = [] }: ExperimentReport): string {
+  if (otherCurves.length === 0) return '';
+  const names = escapeMarkup(otherCurves.map(({ y }) => y.label).join(', '));
+  const drawings = otherCurves.map((chart) => chartSvg(chart, { isAlone: false }));
+  return `<details><summary>Other curves: ${names}</summary>${drawings.join('')}</details>`;
 }
 
 /** Names between backticks become bold. */

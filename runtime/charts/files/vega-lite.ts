@@ -20,12 +20,13 @@ import { drawnAxes } from '../drawing/drawn-axes.ts';
 import { facetColumns, facetsOf, heatmapsOf, legendPlot } from '../drawing/facets.ts';
 import { firstExtended } from '../drawing/layers.ts';
 import { isOmitted } from '../drawing/log-scale.ts';
-import { withChosen } from '../drawing/series-looks.ts';
+import { seriesLooks, withChosen } from '../drawing/series-looks.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
 import { cutAxis } from '../drawing/timeline-rows.ts';
 import { networksView } from '../network/networks-vega-lite.ts';
 import { type SummaryTable, summaryTable } from '../tables/summary-table.ts';
 import { columnWidths } from './summary-shapes.ts';
+import { lookChannels } from './vega-lite-looks.ts';
 import { colourEncoding, positionEncoding, quantity, titleOf } from './vega-lite-scales.ts';
 
 export const SCHEMA = 'https://vega.github.io/schema/vega-lite/v6.json';
@@ -91,7 +92,11 @@ function viewOf(chart: ChartModel): Specification {
   if (chart.networks) return { ...title, ...networksView(chart.networks) };
   const { series: entries } = legendPlot(chart);
   const plots = facetsOf(chart).map((plot) => {
-    const series = plot.series.map((one, i) => ({ ...one, name: unicodeText(withChosen(one.name, entries[i])) }));
+    const series = plot.series.map((one, i) => {
+      const look = seriesLooks(plot.series)[i];
+      const textOf = (name: string): string => unicodeText(withChosen(name, entries[i]));
+      return { ...one, name: textOf(one.name), ...(!one.role && { look: { ...look, label: textOf(look.label) } }) };
+    });
     return { title: unicodeText(plot.title), view: seriesView(withinLimits({ ...plot, series })) };
   });
   if (!chart.facets) return { ...title, ...SIZE, ...plots[0].view };
@@ -174,7 +179,7 @@ function seriesView(chart: SeriesChartModel): Specification {
       return { ...row, ...fieldsOf(one.points[i]), ...(bySegment && { segment }) };
     });
   };
-  const color = { field: 'series', type: 'nominal', title: null, sort: series.map(({ name }) => name) };
+  const { color, ofResults } = lookChannels(chart);
   const clip = (x.range || y.range) && { clip: true };
   const layerOf = (role: ChartSeries['role'], mark: Specification, encoding: Specification = {}): Specification[] => {
     const own = series.filter((one) => one.role === role);
@@ -210,7 +215,7 @@ function seriesView(chart: SeriesChartModel): Specification {
       ...layerOf(
         undefined,
         { ...mark, tooltip, ...(isConnected && { point: points.length < 1000 }) },
-        { ...beside, ...area, ...bySegment },
+        { ...ofResults, ...beside, ...area, ...bySegment },
       ),
       ...layerOf('reference', isGrouped ? { type: 'tick', thickness: 2 } : { type: 'line', strokeDash: [6, 4] }),
       ...layerOf('measured', { type: 'point', tooltip }),

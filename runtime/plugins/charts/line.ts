@@ -42,13 +42,14 @@ speedup, is computed from their means. If one of the runs failed or has no value
   params: {
     x: {
       kind: 'figure',
-      doc: 'The horizontal quantity, usually an axis. The name `step` draws curves. With `measure trace`, or if `series` and `facet` name all axes, so do `epochs`, `flowTime`, `wallClock`, `bytesSent`, `bytesUploaded`, `bytesDownloaded`, `communicationRounds` and `aggregationFlops`.',
+      doc: 'The horizontal quantity, usually an axis. The name `step` draws curves. So can `epochs`, `flowTime`, `wallClock`, `bytesSent`, `bytesUploaded`, `bytesDownloaded`, `communicationRounds` and `aggregationFlops`, also scaled as in `wallClock / 1 h`; see `draw`.',
     },
     y: {
       kind: 'figure',
       isAmount: true,
       spread: true,
-      doc: 'The vertical quantity: a metric, a derived column or an expression of them.',
+      takesSeveral: true,
+      doc: 'The vertical quantity: a metric, a derived column or an expression of them. `[a, b]` draws several with the same unit.',
     },
     series: seriesParam('lines'),
     xScale: sweepScaleParam('the horizontal axis'),
@@ -66,6 +67,15 @@ speedup, is computed from their means. If one of the runs failed or has no value
     ...REFERENCE_TITLE_PARAM,
     ...VERTICAL_TITLE_PARAM,
     ...CAPTION_PARAM,
+    draw: {
+      kind: 'choice',
+      optional: true,
+      choices: {
+        curves: 'A curve for each point, from the start of its runs to their end.',
+        final: 'A mark for the final values of each point, joined by lines.',
+      },
+      doc: 'What a line over the time, bytes, rounds or epochs of a training draws. By default it draws curves, unless the experiment has no `measure trace` and the final values form a line: over a numeric axis, or over one kind with different numbers.',
+    },
   },
   examples: [
     'line(x: size, y: busBandwidth, series: alg, xScale: log)',

@@ -44,7 +44,12 @@ behind the points. Both axes then have the same scale.`,
       takesLabels: true,
       doc: 'The horizontal quantity, such as `particle[0]`, or an axis of names.',
     },
-    y: { kind: 'figure', isAmount: true, doc: 'The vertical quantity, such as `particle[1]`.' },
+    y: {
+      kind: 'figure',
+      isAmount: true,
+      takesSeveral: true,
+      doc: 'The vertical quantity, such as `particle[1]`. `[a, b]` draws several with the same unit.',
+    },
     series: seriesParam('points'),
     size: {
       kind: 'figure',

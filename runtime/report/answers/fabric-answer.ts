@@ -1,4 +1,5 @@
 /** The sentences of an answer that say what hash collisions and other jobs cost. */
+
 import { median } from 'simple-statistics';
 import { SLOWDOWN_METRIC } from '../../api/metrics.ts';
 import type { Note } from '../../api/note.ts';
@@ -6,7 +7,8 @@ import type { Answer } from '../../api/report.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { withSentences } from '../../base/notes/answer.ts';
 import { descriptionNote, warningNote } from '../../base/notes/note.ts';
-import { type FinishedPoint, labelsOf, meanOf, ranked } from '../finished-points.ts';
+import { type FinishedPoint, meanOf, ranked } from '../finished-points.ts';
+import { namesOfPoints } from '../looks/point-names.ts';
 import type { Results } from '../results.ts';
 import { quoted } from './words.ts';
 
@@ -28,7 +30,7 @@ const costOf = ({ collisions }: SummaryRecord): number => collisions?.cost ?? 0;
 /** ` with …` and the label of a point, if there are several. */
 export function withPoint(point: FinishedPoint, results: Results, points: readonly FinishedPoint[]): string {
   return points.length > 1
-    ? ` with ${quoted(labelsOf(points, results)[points.findIndex((one) => one.point === point.point)])}`
+    ? ` with ${quoted(namesOfPoints(points, results)[points.findIndex((one) => one.point === point.point)])}`
     : '';
 }
 

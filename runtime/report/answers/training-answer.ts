@@ -14,7 +14,8 @@ import { describeComparison, describeStandings, subjectOf } from '../comparison/
 import { shortfallClauses } from '../comparison/sentences/one-ranking.ts';
 import { goalText, valueTexts, withCaveat } from '../comparison/sentences/phrases.ts';
 import { areEqual } from '../comparison/verdict.ts';
-import { type FinishedPoint, labelsOf, meanOf, type RankedPoint, ranked } from '../finished-points.ts';
+import { type FinishedPoint, meanOf, type RankedPoint, ranked } from '../finished-points.ts';
+import { namesOfPoints } from '../looks/point-names.ts';
 import type { Results } from '../results.ts';
 import { shownAsOf } from '../shown-units.ts';
 import { valueAtProgress } from '../statistics/curves.ts';
@@ -83,7 +84,7 @@ export function divergence({ points, results }: Pick<Training, 'points' | 'resul
   const nRuns = nRunsOf(points);
   const head = nRuns === 1 ? `The run diverged ${when}` : `${steps.length} of ${nRuns} runs diverged, ${when}`;
   const isNamed = results.grid.nPoints > 1 && diverged.length <= MOST_NAMED;
-  const names = isNamed ? `: ${labelsOf(diverged, results).map(quoted).join(' and ')}` : '';
+  const names = isNamed ? `: ${namesOfPoints(diverged, results).map(quoted).join(' and ')}` : '';
   // The divergence of the only run is its result.
   const createNote = nRuns === 1 ? answerNote : warningNote;
   return createNote('training/diverged', `${head}${names}.`, { nDiverged: steps.length, nRuns });
@@ -138,7 +139,7 @@ function nearest({ points, target, results }: Training): string {
   const ofMean = best.runs.some((run) => run.isMetOnlyByMean) ? ', for a mean that no worker has' : '';
   const after = `after ${counted(Math.round(meanOf(best, 'steps') ?? 0), 'step')}${ofMean}`;
   if (results.grid.nPoints === 1) return `; it ${changeOf({ points, target }) ?? `is ${value}`} ${after}`;
-  return `; the nearest has ${value}${best.runs.length > 1 ? ' on average' : ''} ${after}, with ${quoted(labelsOf([best], results)[0])}`;
+  return `; the nearest has ${value}${best.runs.length > 1 ? ' on average' : ''} ${after}, with ${quoted(namesOfPoints([best], results)[0])}`;
 }
 
 /** `falls from 2.3 to 0.4`, for the only point. `undefined` if its first value was not stored. */

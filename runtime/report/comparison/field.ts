@@ -1,12 +1,9 @@
 /** The field of a comparison: the points that meet under each condition, and their names. */
 
 import type { Quantity } from '../../api/comparison.ts';
-import { toAxisValue } from '../../base/expr/axis-values.ts';
-import { chartPlace } from '../../charts/build/series.ts';
 import { chosenTexts } from '../../charts/drawing/series-looks.ts';
-import { valueHeadings } from '../../charts/drawing/short-labels.ts';
 import { countCombinations } from '../chart-groups.ts';
-import { namingAxes } from '../finished-points.ts';
+import { createNames, isNumeric, shownAxes } from '../looks/point-names.ts';
 import { axisValueAt, type Results } from '../results.ts';
 import type { Rivals } from './rivals.ts';
 
@@ -56,7 +53,7 @@ export function createField(results: Results, rivals: Rivals, x?: string): Field
 }
 
 /** The first point with each combination of these axes. */
-function distinctPoints({ grid }: Results, axes: readonly string[]): readonly number[] {
+export function distinctPoints({ grid }: Results, axes: readonly string[]): readonly number[] {
   const keyOf = axes.length < grid.axes.length ? grid.keyBy(axes) : (point: number) => point;
   const isSeen = new Uint8Array(grid.nPoints);
   const points: number[] = [];
@@ -66,62 +63,6 @@ function distinctPoints({ grid }: Results, axes: readonly string[]): readonly nu
     isSeen[key] = 1;
   }
   return points;
-}
-
-/** A name lists at most this many numbers of a coupled line, if one of them identifies the row. */
-const MAX_NUMBERS = 2;
-
-/** A text that names each row of a coupled line stands for its other axes. */
-function shownAxes(results: Results, axes: readonly string[]): readonly string[] {
-  const { grid } = results;
-  const naming = namingAxes(results);
-  return axes.filter((axis) => {
-    const line = grid.companions(axis).filter((other) => axes.includes(other));
-    if (!naming.has(axis)) return !line.some((other) => naming.has(other));
-    const isKey = (key: string): boolean => grid.valuesOf(key).length === countCombinations(grid, line);
-    const isLong =
-      line.length > MAX_NUMBERS && line.every((other) => isNumeric(other, results)) && !grid.isSearched(axis);
-    return !isLong || (line.find(isKey) ?? axis) === axis;
-  });
-}
-
-const isNumeric = (axis: string, { grid }: Results): boolean =>
-  grid.valuesOf(axis).every((value) => typeof value === 'number');
-
-/** Each axis is shortened by itself, so that a name does not depend on which other points are mentioned. */
-function createNames(results: Results, axes: readonly string[]): (point: number) => string {
-  const { grid } = results;
-  const shown = shownAxes(results, axes);
-  const varied = grid.axes.filter(({ name }) => grid.valuesOf(name).length > 1);
-  const parts = varied
-    .filter(({ name }) => shown.includes(name))
-    .map((axis): ((point: number) => string) => {
-      const { name, unit } = axis;
-      const placeAt = (point: number): number | string => chartPlace(axisValueAt(grid, point, name)) ?? '';
-      if (isNumeric(name, results)) {
-        const isClear = unit !== '' && !varied.some((other) => other !== axis && other.unit === unit);
-        return (point) => {
-          // A searched setting that a trial does not use is NaN.
-          if (Number.isNaN(grid.valueAt(point, name))) return '';
-          return results.describePoint(point, new Set([name])).slice(isClear ? `${name} = `.length : 0);
-        };
-      }
-      const places = grid.valuesOf(name).map((value) => chartPlace(toAxisValue(value)) ?? '');
-      const headings = valueHeadings({ label: name, unit }, places);
-      const labels = new Map(places.map((place, i) => [place, headings[i]]));
-      return (point) => labels.get(placeAt(point)) ?? '';
-    });
-  const keyOf = grid.keyBy(axes);
-  const names = new Map<number, string>();
-  return (point) => {
-    const key = keyOf(point);
-    let name = names.get(key);
-    if (name === undefined) {
-      name = parts.flatMap((part) => part(point) || []).join(', ');
-      names.set(key, name);
-    }
-    return name;
-  };
 }
 
 function layoutOf(results: Results, conditions: readonly string[], x: string | undefined): Layout {

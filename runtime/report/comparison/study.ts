@@ -3,7 +3,7 @@
 import type { Quantity } from '../../api/comparison.ts';
 import type { Experiment, Figure } from '../../api/plan.ts';
 import type { Results } from '../results.ts';
-import { shownAsOf } from '../shown-units.ts';
+import { shownAsOfFigure } from '../shown-units.ts';
 import { RAW } from '../statistics/quantities.ts';
 import { takenNames } from '../visible-metrics.ts';
 import { type Line, linesOf } from './roles.ts';
@@ -32,6 +32,6 @@ export function metricFigure(label: string, experiment: Experiment): Figure {
 }
 
 export function quantityOf({ label, unit }: Figure, experiment: Experiment): Quantity {
-  const shownAs = shownAsOf(label, experiment);
+  const shownAs = shownAsOfFigure({ label, unit }, experiment);
   return { label, unit, ...(shownAs && { shownAs }) };
 }

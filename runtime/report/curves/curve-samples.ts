@@ -2,8 +2,7 @@
 
 import type { Sample } from '../../api/chart.ts';
 import type { Expr } from '../../api/expr.ts';
-import { isOperation } from '../../api/operations.ts';
-import { budgetOf, type Experiment } from '../../api/plan.ts';
+import type { Experiment } from '../../api/plan.ts';
 import { exceeds } from '../../api/progress.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { rangeNames } from '../../api/training.ts';
@@ -60,12 +59,7 @@ export function curveSamples(
   const seeds = runs.flatMap((run) => reader.placed(run) ?? []);
   const exprs = Object.values(heights).map(({ expr }) => expr);
   const others = runsRead(exprs, point, results).flatMap((run) => (!runs.includes(run) && reader.placed(run)) || []);
-  let grid = curveGrid(seeds, others);
-  if (grid.isAligned && !reader.isOverRounds && endsWithTrace(experiment))
-    grid = curveGrid(
-      grid.curves.map((curve, i) => asTraced(curve, runs[i])),
-      others,
-    );
+  const grid = curveGrid(seeds, others);
   const own = new Map(runs.map((run, i) => [run, grid.curves[i]]));
 
   let current = 0;
@@ -130,16 +124,6 @@ export function drawnPoint(height: Expr | undefined, point: number, results: Res
   const pointsRead = new Set<number>();
   if (height) createEstimator(results, { metricOf: () => 1, pointsRead }).centreOf(height, point);
   return pointsRead.size === 1 ? [...pointsRead][0] : point;
-}
-
-/** A chart of a trace shows the steps that it asks for. The last one is added if a target or a budget has decided it. */
-const endsWithTrace = ({ trace, run }: Experiment): boolean =>
-  trace !== null && !(isOperation('train', run) && budgetOf(run.stop));
-
-function asTraced(curve: PlacedCurve, { trace }: SummaryRecord): PlacedCurve {
-  if (!trace || curve.isExtended || trace.steps.length === curve.steps.length) return curve;
-  const steps = curve.steps.slice(0, -1);
-  return { ...curve, steps, positions: curve.positions === curve.steps ? steps : curve.positions.slice(0, -1) };
 }
 
 /** The runs that the heights of a line read, such as the baseline of a ratio. */

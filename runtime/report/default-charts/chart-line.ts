@@ -1,7 +1,9 @@
 /** The `chart` line for a chart that has none, with the options that were chosen in the panel. */
+
 import type { ChartChoice, ChartLine } from '../../api/chart.ts';
 import { type ChartModel, type ExperimentReport, SEARCH_RUNS } from '../../api/report.ts';
 import type { WrittenChoice } from '../../api/write-request.ts';
+import { PROGRESS_METRICS } from '../../charts/drawing/progress-metrics.ts';
 
 /** Samples of a trace that is added for a chart. */
 const SAMPLES = 100;
@@ -13,7 +15,7 @@ export function chartLineOf(model: ChartModel, { kind, ...chosen }: ChartChoice,
     return { kind: 'heatmap', args: { x: x.label, y: y.label, value, ...(scale === 'log' && { scale }), ...chosen } };
   }
   const scales = { ...(x.scale === 'log' && { xScale: 'log' }), ...(y.scale === 'log' && { yScale: 'log' }) };
-  const trials = isSearch && !isHistory(model, chosen) && { trials: 'all' };
+  const trials = isSearch && !keepsRuns(model, chosen) && { trials: 'all' };
   const facet = model.facets && { facet: model.facets.axis };
   const args = { x: x.label, y: y.label, ...scales, ...chosen, ...facet, ...trials };
   return { kind: kind ?? model.kind, args };
@@ -26,6 +28,10 @@ export function isHistory(model: ChartModel, { x }: ChartChoice = {}): boolean {
   return isOwn && isClock(x ?? model.x.label);
 }
 
+/** Whether the default chart of a training still has its runs over their progress after this choice. */
+export const keepsRuns = (model: ChartModel, choice: ChartChoice): boolean =>
+  isHistory(model, choice) || (isHistory(model) && PROGRESS_METRICS.includes(choice.x ?? ''));
+
 /** What *Write into the file* writes for the chart with this index. */
 export function writtenChoice(report: ExperimentReport | null, chart: number, choice: ChartChoice): WrittenChoice {
   const model = report?.charts[chart];
@@ -35,13 +41,13 @@ export function writtenChoice(report: ExperimentReport | null, chart: number, ch
   const isOverTrials = (choice.x ?? model.x.label) === SEARCH_RUNS;
   const searched = isOverTrials && axes.find(({ name }) => !Object.hasOwn(searches?.[0]?.at ?? {}, name));
   const line = chartLineOf(model, { ...choice, ...(searched && { x: searched.name }) }, searches !== undefined);
-  if (!isHistory(model, choice)) return { chart, choice, line };
-  const nSteps = rows.reduce((most, { steps }) => Math.max(most, Number(steps) || 0), 1);
-  // A line over time needs no trace if its series are the only axis.
+  if (!isHistory(model, choice) || choice.draw === 'final') return { chart, choice, line };
+  // Over time, a numeric sweep would otherwise become a line of final values.
   const [series, ...others] = axes.filter(({ name }) => name !== 'seed' && name !== line.args.facet);
-  const args = {
-    ...line.args,
-    ...(line.args.x !== 'step' && series && others.length === 0 && !searches && { series: series.name }),
-  };
-  return { chart, choice, line: { ...line, args }, traceEvery: Math.ceil(nSteps / SAMPLES) };
+  const asCurves = series && (others.length === 0 && !searches ? { series: series.name } : { draw: 'curves' });
+  const ofCurves = { ...line, args: { ...line.args, ...(line.args.x !== 'step' && asCurves) } } as ChartLine;
+  // The runs have stored the curve that the chart shows.
+  if (choice.y === undefined) return { chart, choice, line: ofCurves };
+  const nSteps = rows.reduce((most, { steps }) => Math.max(most, Number(steps) || 0), 1);
+  return { chart, choice, line: ofCurves, traceEvery: Math.ceil(nSteps / SAMPLES) };
 }

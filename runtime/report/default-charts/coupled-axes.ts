@@ -41,7 +41,7 @@ export const withComparableSeries = (results: Results, experiment: Experiment): 
 });
 
 /** Whether only numbers differ, as between `torus(4, 4)` and `torus(8, 8)`. */
-const differInAmounts = (values: readonly Value[]): boolean => new Set(values.map(withoutAmounts)).size === 1;
+export const differInAmounts = (values: readonly Value[]): boolean => new Set(values.map(withoutAmounts)).size === 1;
 
 function withoutAmounts(value: Value): string {
   if (typeof value === 'number') return '';

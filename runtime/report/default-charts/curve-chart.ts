@@ -29,20 +29,18 @@ export function curveChart(
       xScale: value('linear'),
       yScale: value('linear'),
       band: value('ci95'),
+      draw: value('curves'),
       ...args,
     },
-    drawsCurves: true,
   };
-  // The curves end with the last step of their runs, whichever steps a trace asks for.
-  const untraced = { ...experiment, trace: null };
   if (!lacksCurvesOfSeeds(results))
-    return { ...(createChart(line, 0, results, untraced) as SeriesChartModel), isDefault: true };
+    return { ...(createChart(line, 0, results, experiment) as SeriesChartModel), isDefault: true };
   const firsts = results.finished.flatMap((run) => (run?.repeat === 0 ? run : []));
   const ofFirst = createChart(
     line,
     0,
-    collectResults({ ...untraced, repeat: 1 }, firsts),
-    untraced,
+    collectResults({ ...experiment, repeat: 1 }, firsts),
+    experiment,
   ) as SeriesChartModel;
   const caption = `These results have the curve of only the first of ${results.nRepeats} seeds; run again for their mean.`;
   return { ...ofFirst, caption, isDefault: true };

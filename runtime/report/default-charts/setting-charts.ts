@@ -1,8 +1,10 @@
 /** The default charts of a search: its goal at every point that was tried, over each searched setting. */
+
 import type { AxisGroup, Experiment } from '../../api/plan.ts';
 import type { ChartPoint, FoundPoint, SeriesChartModel } from '../../api/report.ts';
 import { variedAxes } from '../../base/expr/searched-axes.ts';
 import { chartPlace, scaleFor } from '../../charts/build/series.ts';
+import { axesAt } from '../chart-groups.ts';
 import type { FinishedPoint } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { cellOf } from '../rows.ts';
@@ -28,7 +30,7 @@ export function settingCharts(
     const [{ axes }] = runs;
     const isBest = best !== undefined && Object.entries(best.axes).every(([name, value]) => axes[name] === value);
     const name = isBest ? BEST : trials.describePoint(point, varied) || 'runs';
-    return typeof y === 'number' ? [{ y, axes, name }] : [];
+    return typeof y === 'number' ? [{ y, axes, name, point }] : [];
   });
   const names = [...new Set(tried.map(({ name }) => name))].sort((a, b) => Number(a === BEST) - Number(b === BEST));
   if (tried.length === 0 || names.length > MOST_LINES) return [];
@@ -40,6 +42,7 @@ export function settingCharts(
         const x = trial.name === name ? chartPlace(trial.axes[axis.name]) : undefined;
         return x === undefined ? [] : [{ x, y: trial.y }];
       }),
+      ...(!best && axesAt(trials.grid, tried.find((trial) => trial.name === name)?.point ?? 0, [...varied])),
     }));
     const places = series.flatMap((one) => one.points.map(({ x }) => (typeof x === 'number' ? x : 0)));
     const scale = searched?.form === 'between' ? (searched.log ? 'log' : 'linear') : scaleFor(places);

@@ -6,6 +6,7 @@ import type { ChartModel, ChartSeries, SeriesChartModel } from '../../api/report
 import { namesIn } from '../../base/expr/walk.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { type Scale, scaleFor } from '../../charts/build/series.ts';
+import { axesAt } from '../chart-groups.ts';
 import { type FinishedPoint, meanOf } from '../finished-points.ts';
 import { incompleteRuns } from '../incomplete-runs.ts';
 import type { Results } from '../results.ts';
@@ -75,7 +76,7 @@ export function historyChart(
   const drawn = linear && yScale === 'log' ? draw('log') : linear;
   const series: readonly ChartSeries[] = [
     ...points.map(({ point }, i) => ({
-      ...(drawn?.series[point] ?? { name: '', points: lines[i] }),
+      ...(drawn?.series[point] ?? { name: '', points: lines[i], ...axesAt(results.grid, point) }),
       name: results.describePoint(point) || metric,
     })),
     ...limits.map((y) => ({
@@ -96,6 +97,7 @@ export function historyChart(
     },
     y: { label: metric, unit, scale: yScale, ...(leavesTop && { limits: { max: highest } }) },
     series,
+    draw: isFinal ? 'final' : 'curves',
     ...(drawn?.caption && { caption: drawn.caption }),
     ...incompleteRuns(Array(results.grid.nPoints).keys(), results),
     isDefault: true,

@@ -11,6 +11,7 @@ import { variedAxes } from '../../base/expr/searched-axes.ts';
 import { namesIn } from '../../base/expr/walk.ts';
 import { importance } from '../../search/importance.ts';
 import { type Place, placeOf } from '../../search/space.ts';
+import { axesAt } from '../chart-groups.ts';
 import { createChart } from '../charts.ts';
 import { judge } from '../claims.ts';
 import { evaluationWarnings } from '../evaluation-warnings.ts';
@@ -149,7 +150,11 @@ function withSearched(results: Results, experiment: Experiment, ranked: readonly
 
 function namedSearches(experiment: Experiment, ranked: readonly (readonly RankedTrial[])[]): readonly NamedSearch[] {
   const results = collectResults({ ...experiment, axes: variedAxes(experiment), search: undefined }, []);
-  return ranked.map((trials, point) => ({ name: results.describePoint(point), ranked: trials }));
+  return ranked.map((trials, point) => ({
+    name: results.describePoint(point),
+    ...axesAt(results.grid, point),
+    ranked: trials,
+  }));
 }
 
 /** Points that differ from all better ones by more than a hair, because a search tries many near the best. */

@@ -9,7 +9,7 @@ import {
 } from '../../api/report.ts';
 import { frontOf, isValid, type RankedTrial } from './rank-trials.ts';
 
-export interface NamedSearch {
+export interface NamedSearch extends Pick<ChartSeries, 'axes'> {
   /** The values of the varied axes: `bandwidth = 10 Gbps`. Empty for a single search. */
   readonly name: string;
   readonly ranked: readonly RankedTrial[];
@@ -21,17 +21,17 @@ const WIDE = 20;
 /** The best value after each run. For a single search also the value of each run. */
 export function progressChart([goal]: readonly Goal[], searches: readonly NamedSearch[]): SeriesChartModel {
   const isSingle = searches.length === 1;
-  const histories = searches.map(({ name, ranked }) => {
+  const histories = searches.map(({ name, axes, ranked }) => {
     const points = ranked
       .toSorted((a, b) => a.point - b.point)
       .flatMap((trial, index): ChartPoint[] =>
         isValid(trial) ? [{ x: index + 1, y: goalValue(goal, trial, 0) }] : [],
       );
-    return { name, points, best: bestSoFar(points, ranked.length, goal) };
+    return { name, axes, points, best: bestSoFar(points, ranked.length, goal) };
   });
   const best = histories.map(
-    ({ name, best: points }): ChartSeries =>
-      isSingle ? { name: 'best so far', role: 'reference', points } : { name, points },
+    ({ name, axes, best: points }): ChartSeries =>
+      isSingle ? { name: 'best so far', role: 'reference', points } : { name, points, axes },
   );
   return {
     kind: isSingle ? 'scatter' : 'line',
@@ -52,11 +52,11 @@ export function frontChart([first, second]: readonly Goal[], searches: readonly 
     y: goalValue(second, trial, 1),
   });
   const isSingle = searches.length === 1;
-  const fronts = searches.map(({ name, ranked }): ChartSeries => {
+  const fronts = searches.map(({ name, axes, ranked }): ChartSeries => {
     const points = frontOf(ranked)
       .map(pointOf)
       .toSorted((a, b) => Number(a.x) - Number(b.x));
-    return isSingle ? { name: 'front', role: 'reference', points } : { name, points };
+    return isSingle ? { name: 'front', role: 'reference', points } : { name, points, axes };
   });
   const runs = searches.flatMap(({ ranked }) => ranked.filter(isValid).map(pointOf));
   return {

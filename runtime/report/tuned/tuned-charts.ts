@@ -7,9 +7,11 @@ import { byX, chartPlace, scaleFor, sweepScale } from '../../charts/build/series
 import { widened } from '../../charts/drawing/axis-limits.ts';
 import { joinFacets } from '../../charts/drawing/facets.ts';
 import { PROGRESS_METRICS } from '../../charts/drawing/progress-metrics.ts';
+import { facetsOver } from '../chart-facets.ts';
 import { groupsOf } from '../chart-groups.ts';
-import { createChart, facetsOver } from '../charts.ts';
+import { createChart } from '../charts.ts';
 import { curveChart } from '../default-charts/curve-chart.ts';
+import type { DrawnRuns } from '../default-charts/other-curves.ts';
 import { value } from '../default-charts/over-axes.ts';
 import { BEYOND_START } from '../default-charts/training-chart.ts';
 import { finishedPoints } from '../finished-points.ts';
@@ -34,18 +36,22 @@ export function tunedCharts(tuning: Tuning): readonly ChartModel[] {
   return [...(curves ? [curves] : []), sensitivity(tuning, ofGoal), tunedTable(tuning)];
 }
 
+/** What the first default chart draws. */
+export const bestRuns = ({ best, method, facet }: Tuning): DrawnRuns => ({
+  experiment: best.experiment,
+  results: resultsOfView(best),
+  args: { series: axis(method), ...(facet && { facet: axis(facet) }) },
+});
+
 /** `undefined` if the runs have no curve of this metric. */
-export function bestCurves(
-  { best, method, facet }: Tuning,
-  metric: string,
-  timed: boolean,
-): SeriesChartModel | undefined {
+export function bestCurves(tuning: Tuning, metric: string, timed: boolean): SeriesChartModel | undefined {
+  const { best, method } = tuning;
   const y = best.experiment.metrics.find(({ name }) => name === metric);
   const hasCurve = best.records.some((run) => run.type === 'summary' && (run.trace ?? run.course)?.values[metric]);
   if (!y || !hasCurve) return undefined;
-  const args = { series: axis(method), yScale: value('auto'), ...(facet && { facet: axis(facet) }) };
+  const { results, args } = bestRuns(tuning);
   const height = { expr: { op: 'name', name: metric }, label: metric, unit: y.unit } as const;
-  const chart = curveChart(height, timed, best.experiment, resultsOfView(best), args);
+  const chart = curveChart(height, timed, best.experiment, results, { ...args, yScale: value('auto') });
   return { ...chart, title: `${metric} of each ${method.name} at its best settings` };
 }
 
@@ -87,6 +93,7 @@ function sensitivity(tuning: Tuning, curves: SeriesChartModel | undefined): Seri
     series: groupsOf(byMethod, [goal], results, best.experiment.columns, false).map((group) => ({
       name: group.name,
       points: pointsOf(ranked[group.points[0]]),
+      axes: group.axes,
     })),
   });
   const title = `Sensitivity of each ${method.name} to ${name}`;

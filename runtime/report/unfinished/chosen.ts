@@ -16,7 +16,7 @@ export function drawChosenWithUnfinished(chart: WrittenChart, choice: ChartChoic
   const added = experiment.search ? [] : firstOfPoints(runs, records);
   if (added.length === 0 || finished.kind === 'heatmap' || finished.unfinished) return finished;
   const curves = added.map((run): RunRecord => ({ ...run, type: 'summary', metrics: {} }));
-  const drawn = isCurveChart({ ...finished, kind: 'line' })
+  const drawn = isCurveChart({ ...finished, kind: 'line', draw: choice.draw })
     ? drawChosen(chart, choice, { experiment, records: [...records, ...curves] })
     : finished;
   if (drawn.kind === 'heatmap') return drawn;

@@ -28,6 +28,8 @@ export const asFailure = (run: UnfinishedRecord): FailureRecord => ({ ...run, ty
 export const isLive = (runs: readonly UnfinishedRecord[]): boolean =>
   runs.some(({ state }) => state === 'running' || state === 'ended');
 
+const withMark = (name: string): string => (name ? `${name}, unfinished` : 'unfinished');
+
 /**
  * Marks the series that the chart of the `finished` runs lacks. While the experiment runs, they keep their names, by
  * which the panel hides them.
@@ -42,7 +44,11 @@ export function marked(
   const series = chart.series.map((one) =>
     isLive(runs) || one.role || one.points.length === 0 || whole.has(`${one.facet} ${one.name}`)
       ? one
-      : { ...one, name: [one.name, 'unfinished'].filter(Boolean).join(', ') },
+      : {
+          ...one,
+          name: withMark(one.name),
+          ...(one.look && { look: { ...one.look, label: withMark(one.look.label) } }),
+        },
   );
   const { sentences: _, ...drawn } = chart;
   return { ...drawn, title: `${chart.title} (unfinished)`.trim(), series, unfinished: 'some' };

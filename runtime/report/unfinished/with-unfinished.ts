@@ -93,7 +93,13 @@ function withTrials(
       const series = isCurveChart(own) ? own.series.filter(({ role }) => !role) : [];
       const { facets } = chart;
       const facet = facets?.plots.findIndex(({ value }) => String(value) === String(run.axes[facets.axis]));
-      return facet === -1 ? [] : series.map((one) => ({ ...one, name: nameOf(run), ...(facets && { facet }) }));
+      return facet === -1
+        ? []
+        : series.map(({ look: _, ...one }) => ({
+            ...one,
+            name: [nameOf(run), one.quantity].filter(Boolean).join(', '),
+            ...(facets && { facet }),
+          }));
     });
     const { note: __, ...drawn } = chart;
     const finished = chart.series.filter(({ points }) => points.length > 0);

@@ -60,22 +60,25 @@ function modelOf(subject: Experiment): SeriesChartModel {
 describe('scatter charts', () => {
   it('show the particles of the first seed, with a series per value of the series axis', () => {
     const { series, contours } = modelOf(subjectOf({}));
-    assert.deepEqual(series, [
-      {
-        name: 'lr = 0.1',
-        points: [
-          { x: 0, y: 10 },
-          { x: 0, y: -1 },
-        ],
-      },
-      {
-        name: 'lr = 0.2',
-        points: [
-          { x: 1, y: 10 },
-          { x: 1, y: -1 },
-        ],
-      },
-    ]);
+    assert.deepEqual(
+      series.map(({ name, points }) => ({ name, points })),
+      [
+        {
+          name: 'lr = 0.1',
+          points: [
+            { x: 0, y: 10 },
+            { x: 0, y: -1 },
+          ],
+        },
+        {
+          name: 'lr = 0.2',
+          points: [
+            { x: 1, y: 10 },
+            { x: 1, y: -1 },
+          ],
+        },
+      ],
+    );
     assert.equal(contours, undefined);
   });
 

@@ -1,0 +1,116 @@
+/** Decides whether a line over time, bytes, rounds or epochs draws the curves of its runs, or joins their final values. */
+
+import type { LineDrawing } from '../../api/chart.ts';
+import type { Expr } from '../../api/expr.ts';
+import { expressionsOf, isOperation } from '../../api/operations.ts';
+import type { Chart, Experiment, Figure } from '../../api/plan.ts';
+import { figuresIn } from '../../base/expr/chart-figures.ts';
+import { mapParts, namesIn, namesRead } from '../../base/expr/walk.ts';
+import { extent } from '../../base/numbers/extent.ts';
+import { equalWithinRounding } from '../../base/numbers/rounding.ts';
+import { facetsOver } from '../chart-facets.ts';
+import { groupsOf } from '../chart-groups.ts';
+import { isOverSteps } from '../chart-samples.ts';
+import { differInAmounts } from '../default-charts/coupled-axes.ts';
+import { STEP } from '../point-samples.ts';
+import type { Results } from '../results.ts';
+import { createConstancyTest } from '../statistics/constant-metrics.ts';
+import { samplesIn } from '../statistics/curves.ts';
+import { createEstimator } from '../statistics/estimates.ts';
+import { RAW, withoutRaw } from '../statistics/quantities.ts';
+import { hasCondition } from '../training-target.ts';
+import { takenNames, visibleMetrics } from '../visible-metrics.ts';
+import { isLineOfTraining, isProgressLine, requestedDrawing } from './progress-line.ts';
+
+export interface DecidedChart {
+  /** With the argument `draw`, if it is a line over progress. */
+  readonly chart: Chart;
+  /** The metric whose missing curve has left only final values. */
+  readonly lacking?: string;
+}
+
+export function decideDrawing(chart: Chart, experiment: Experiment, results: Results): DecidedChart {
+  if (!isLineOfTraining(chart, experiment)) return { chart };
+  const drawnAs = (draw: LineDrawing): Chart => withDrawing(chart, draw, experiment, results);
+  const requested = requestedDrawing(chart);
+  if (requested === 'final') return { chart: drawnAs('final') };
+  const { draw: _, ...args } = chart.args;
+  // A line that reads `step`, or that has a trace, needs no decision.
+  if (isOverSteps({ ...chart, args, drawsCurves: undefined }, experiment)) return { chart: drawnAs('curves') };
+  if (!requested) {
+    if (!isProgressLine(chart, experiment)) return { chart };
+    if (!chart.drawsCurves && joinsSweep(chart, experiment, results)) return { chart: drawnAs('final') };
+  }
+  const ofCurves = drawnAs('curves');
+  const { lacking, changes } = storedCurvesOf(ofCurves, experiment, results);
+  return changes && !lacking ? { chart: ofCurves } : { chart: drawnAs('final'), lacking };
+}
+
+/** A run is at `step` while it goes on, and has taken `steps` at its end. */
+function withDrawing(chart: Chart, draw: LineDrawing, experiment: Experiment, { quantities }: Results): Chart {
+  const [from, to] = draw === 'curves' ? ['steps', STEP] : [STEP, 'steps'];
+  const renamed = (expr: Expr): Expr =>
+    expr.op === 'name' && expr.name === from ? { op: 'name', name: RAW + to } : mapParts(expr, renamed);
+  const [x] = figuresIn(chart.args.x);
+  const position = quantities.resolve(x.expr);
+  const names = namesIn(position);
+  const isRenamed = names.has(from) && !names.has(to) && !takenNames(experiment).has(from);
+  const figure = isRenamed ? { ...x, expr: renamed(position) } : x;
+  return { ...chart, args: { ...chart.args, x: { is: 'figure', figure }, draw: { is: 'value', value: draw } } };
+}
+
+/** `changes` is `false` if y cannot change during a run, such as an axis or `max(accuracy, over: step)`. */
+function storedCurvesOf({ args }: Chart, experiment: Experiment, results: Results) {
+  const ofY = figuresIn(args.y).flatMap((figure) => namesOf(figure, results));
+  const read = new Set([...figuresIn(args.x).flatMap((figure) => namesOf(figure, results)), ...ofY]);
+  const curves = results.finished.flatMap((run) => run?.trace ?? run?.course ?? []);
+  const hasCurve = (name: string): boolean => curves.some((curve) => samplesIn(curve, name));
+  const isConstant = createConstancyTest(experiment);
+  const traced = results.finished.find((run) => run?.trace) ?? {};
+  const lacking = visibleMetrics(experiment).find(
+    ({ name }) => read.has(name) && !isConstant(traced, name) && !hasCurve(name),
+  );
+  return { lacking: lacking?.name, changes: ofY.some(hasCurve) };
+}
+
+const namesOf = ({ expr }: Figure, { quantities }: Results): readonly string[] =>
+  [...namesIn(quantities.resolve(expr))].map(withoutRaw);
+
+/** Whether the final values form lines: none joins different methods, and some line extends along x. */
+function joinsSweep(chart: Chart, experiment: Experiment, results: Results): boolean {
+  const { grid, columns } = results;
+  const { facet, y } = chart.args;
+  const [x] = figuresIn(chart.args.x);
+  const plots = facet?.is === 'axis' ? facetsOver(facet.name, results).map((plot) => plot.results) : [results];
+  const lines = plots.flatMap((plot) => groupsOf(chart, figuresIn(y), plot, columns, true));
+  const valuesAt = (points: readonly number[], axis: string) => points.map((point) => grid.valueAt(point, axis) ?? '');
+  const axesIn = (exprs: readonly Expr[]): readonly string[] => {
+    const read = namesRead(exprs, columns);
+    return grid.axes.map(({ name }) => name).filter((name) => read.has(name));
+  };
+  // An axis that the operation does not read is only a label.
+  const settings = axesIn(expressionsOf(experiment.run));
+  if (lines.some(({ points }) => settings.some((axis) => !differInAmounts(valuesAt(points, axis))))) return false;
+
+  const budget = budgetOn(namesOf(x, results), experiment);
+  const { centreOf } = createEstimator(results);
+  return lines.some(({ points }) => {
+    // Under a common budget, runs end at the same x, apart from the rest of a step.
+    if (budget && axesIn([budget, x.expr]).every((axis) => new Set(valuesAt(points, axis)).size === 1)) return false;
+    const finished = points.filter((point) => results.isComplete(point));
+    const positions = finished.map((point) => centreOf(x.expr, point).value).filter((at) => typeof at === 'number');
+    if (positions.length < 2) return points.length > 1 && finished.length < points.length;
+    return !equalWithinRounding(...extent(positions));
+  });
+}
+
+/** The expression that ends the runs, if it limits one of these metrics. */
+function budgetOn(metrics: readonly string[], experiment: Experiment): Expr | undefined {
+  if (!isOperation('train', experiment.run) || hasCondition(experiment)) return undefined;
+  const { stop } = experiment.run;
+  const isLimited = (name: string): boolean =>
+    metrics.includes(name) || (name === 'wallClock' && metrics.includes('elapsedTime'));
+  if (stop.form === 'budget') return isLimited(stop.budget.axis) ? stop.budget.amount : undefined;
+  if (stop.form === 'until') return [...namesIn(stop.condition)].some(isLimited) ? stop.condition : undefined;
+  return isLimited(stop.form) ? stop.count : undefined;
+}

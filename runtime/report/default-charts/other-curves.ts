@@ -1,0 +1,76 @@
+/** The other recorded curves of a sweep of trainings, with the x axis and the series of its first chart. */
+
+import type { Chart, Experiment } from '../../api/plan.ts';
+import type { ChartModel, SeriesChartModel } from '../../api/report.ts';
+import type { SummaryRecord } from '../../api/run.ts';
+import { type Course, rangeNames } from '../../api/training.ts';
+import { figuresIn } from '../../base/expr/chart-figures.ts';
+import { metricFigure } from '../comparison/study.ts';
+import { changingMetrics } from '../point-charts.ts';
+import { collectResults, type Results } from '../results.ts';
+import { selectSamples } from '../statistics/curves.ts';
+import { shownMetrics } from '../visible-metrics.ts';
+import { curveChart } from './curve-chart.ts';
+import { MOST_LINES } from './draws-courses.ts';
+import { value } from './over-axes.ts';
+
+const MAX_CHARTS = 6;
+/** A small chart cannot show more samples of a trace. */
+const MAX_SAMPLES = 200;
+const SHARED_ARGUMENTS = ['x', 'xScale', 'xTitle', 'xMin', 'xMax', 'series', 'facet', 'band'];
+
+/** What the first chart has drawn. */
+export interface DrawnRuns {
+  readonly experiment: Experiment;
+  readonly results: Results;
+  /** Its arguments. Without an x, it is a default chart. */
+  readonly args: Chart['args'];
+}
+
+export function otherCurves(charts: readonly ChartModel[], drawn: DrawnRuns): readonly SeriesChartModel[] {
+  const [first] = charts;
+  if (first?.kind !== 'line' || first.draw !== 'curves') return [];
+  const { experiment, results } = drawn;
+  const names = namesOfSeries(first);
+  // Lines that select or combine points, as `loss[lr: tuned]` does, have no counterpart in another metric.
+  const isOfOwnRuns = figuresIn(drawn.args.y).every(({ expr }) => results.quantities.monotonicIn(expr));
+  if (results.grid.nPoints < 2 || names.size > MOST_LINES || !isOfOwnRuns) return [];
+
+  const runs = results.finished.filter((run) => run?.type === 'summary');
+  const thin = runs.some(isLong) ? collectResults(experiment, runs.map(thinned), true) : results;
+  const args = Object.fromEntries(Object.entries(drawn.args).filter(([name]) => SHARED_ARGUMENTS.includes(name)));
+  return otherMetrics(charts, runs, experiment).map((metric) => {
+    const y = metricFigure(metric, experiment);
+    const chart = curveChart(y, first.x.label === 'wallClock', experiment, thin, { ...args, yScale: value('auto') });
+    const { caption: _caption, incomplete: _incomplete, ...plain } = chart;
+    return { ...plain, title: `${metric} over ${first.x.title ?? first.x.label}`, x: first.x };
+  });
+}
+
+const namesOfSeries = ({ series }: SeriesChartModel): ReadonlySet<string> =>
+  new Set(series.flatMap(({ axes, role }) => (role ? [] : JSON.stringify(axes))));
+
+function otherMetrics(charts: readonly ChartModel[], runs: readonly SummaryRecord[], experiment: Experiment): string[] {
+  const shown = charts.flatMap((chart) =>
+    chart.kind === 'line' && chart.draw === 'curves' ? chart.series.map((one) => one.quantity ?? chart.y.label) : [],
+  );
+  const hidden = new Set([...shown, ...(experiment.measures ?? []).flatMap(rangeNames)]);
+  const changing = new Set(runs.flatMap((run) => changingMetrics((run.trace ?? run.course)?.values ?? {})));
+  return shownMetrics(experiment)
+    .map(({ name }) => name)
+    .filter((name) => changing.has(name) && !hidden.has(name))
+    .slice(0, MAX_CHARTS);
+}
+
+const isLong = ({ trace }: SummaryRecord): boolean => trace !== undefined && trace.steps.length > 2 * MAX_SAMPLES;
+
+const thinned = (run: SummaryRecord): SummaryRecord =>
+  run.trace ? { ...run, trace: { ...run.trace, ...thinnedCurve(run.trace) } } : run;
+
+/** The stride is a power of two, so that seeds of different lengths keep common steps. */
+function thinnedCurve(curve: Course): Course {
+  const { steps, atRounds } = curve;
+  const stride = 2 ** Math.max(0, Math.ceil(Math.log2(steps.length / MAX_SAMPLES)));
+  const kept = selectSamples(curve, (k) => k % stride === 0 || k === steps.length - 1);
+  return { ...kept, ...(atRounds && { atRounds: thinnedCurve(atRounds) }) };
+}

@@ -1,0 +1,116 @@
+/**
+ * Gives each series its label, colour and dash. They follow from its axis values and from the plan, so a candidate looks
+ * the same in every chart of a result, whichever other series the chart has, and whichever runs have finished.
+ */
+
+import { isOperation } from '../../api/operations.ts';
+import type { Experiment } from '../../api/plan.ts';
+import type { ChartModel, ChartSeries, SeriesChartModel, SeriesLook } from '../../api/report.ts';
+import { chartPlace } from '../../charts/build/series.ts';
+import { MOST_COLOURS, MOST_PATTERNS } from '../../charts/drawing/series-looks.ts';
+import { shortLabels } from '../../charts/drawing/short-labels.ts';
+import { axisValueAt, type Results } from '../results.ts';
+import { type Candidates, candidatesOf } from './candidates.ts';
+
+/** `results` save building the grid again; they are not used for a search. */
+export function withLooks<M extends ChartModel>(
+  charts: readonly M[],
+  experiment: Experiment,
+  results?: Results,
+): readonly M[] {
+  let candidates: Candidates | undefined;
+  return charts.map((chart) => {
+    if (chart.kind === 'heatmap' || chart.isStacked) return chart;
+    const isNamed = chart.series.some(({ axes, quantity }) => axes ?? quantity);
+    const hasColouredBars = chart.kind === 'bar' && hasSeveralCharts(experiment);
+    if (!isNamed && !hasColouredBars) return chart;
+    candidates ??= candidatesOf(experiment, results);
+    const own = chart.series.filter(({ role }) => !role);
+    const looks = isNamed ? looksOf(own, candidates, experiment) : own.map((one) => lookOfBars(one, chart, candidates));
+    const lookOf = new Map(own.map((one, i) => [one, looks[i]]));
+    return { ...chart, series: chart.series.map((one) => (lookOf.get(one) ? { ...one, look: lookOf.get(one) } : one)) };
+  });
+}
+
+/** The panel can turn the default curves of a training into bars. */
+const hasSeveralCharts = ({ charts, run, search }: Experiment): boolean =>
+  charts.filter(({ args }) => !args.value).length > 1 ||
+  search !== undefined ||
+  (charts.length === 0 && isOperation('train', run));
+
+/** What tells a series from the others. The first part gets the colour, and the second the dash. */
+interface Parts {
+  readonly label: string;
+  readonly main: string;
+  /** The position of `main` in the grid; absent for a series without axes. */
+  readonly index?: number;
+  readonly rest: string;
+}
+
+function looksOf(series: readonly ChartSeries[], candidates: Candidates, experiment: Experiment): SeriesLook[] {
+  const { grid, axes: competing, determines, valuesOf } = candidates;
+  const named = new Set(series.flatMap(({ axes = {} }) => Object.keys(axes)));
+  const varied = grid.axes.map(({ name }) => name).filter((name) => named.has(name) && grid.valuesOf(name).length > 1);
+  const areCandidates = competing.length > 0 && determines(varied, competing);
+  const mainAxes = areCandidates ? competing : varied.filter((axis) => grid.companions(varied[0]).includes(axis));
+  const main = valuesOf(mainAxes);
+  const restAxes = [...named].filter((axis) => !varied.includes(axis) || !determines(mainAxes, [axis]));
+  const shown = valuesOf(varied);
+  // The trials of a search are not on the grid.
+  const isOnGrid = [...named].every((axis) => grid.valuesOf(axis).length > 0);
+  const shortNames = isOnGrid ? [] : shortLabels(series.map(({ name }) => name));
+
+  const parts = series.map(({ name, axes = {}, quantity }, i): Parts => {
+    const point = varied.length > 0 ? shown.pointOf(axes) : undefined;
+    if (point === undefined) {
+      const label = shortNames[i] ?? ((varied.length === 0 && quantity) || name);
+      return { label, main: label, rest: '' };
+    }
+    return {
+      label: shortNames[i] ?? [shown.nameOf(point), quantity].filter(Boolean).join(', '),
+      main: main.nameOf(point),
+      index: main.indexOf(point),
+      rest: JSON.stringify([restAxes.map((axis) => axes[axis]), quantity]),
+    };
+  });
+  const looks = arranged(parts, varied.length > 0 ? main.count : 0);
+  const hasTheirColours = areCandidates && looks.every(({ colourName }, i) => colourName === parts[i].main);
+  if (hasTheirColours || competing.length === 0 || experiment.charts.length < 2) return looks;
+  // Other series avoid the colours that the candidates have in the other charts.
+  const nTaken = valuesOf(competing).count;
+  const fits = looks.every(({ colour }) => colour + nTaken < MOST_COLOURS);
+  return fits ? looks.map((look) => ({ ...look, colour: look.colour + nTaken })) : looks;
+}
+
+/** If the dashes are too few for the rest, it gets the colours. If that fails too, each series has its own colour. */
+function arranged(parts: readonly Parts[], nMain: number): SeriesLook[] {
+  const rests = numbered(parts.flatMap(({ index, rest }) => (index === undefined ? [] : rest)));
+  const others = numbered(parts.flatMap(({ index, main }) => (index === undefined ? main : [])));
+  const labels = numbered(parts.map(({ label }) => label));
+  const fits = (nColours: number, nPatterns: number): boolean => nColours <= MOST_COLOURS && nPatterns <= MOST_PATTERNS;
+  return parts.map(({ label, main, rest, index = nMain + Number(others.get(main)) }) => {
+    const ofRest = rests.get(rest) ?? 0;
+    if (rests.size <= 1) return { label, colour: index, pattern: index, colourName: main };
+    if (fits(nMain, rests.size)) return { label, colour: index, pattern: ofRest, colourName: main };
+    if (fits(rests.size, nMain + others.size)) return { label, colour: ofRest, pattern: index };
+    const own = Number(labels.get(label));
+    return { label, colour: own, pattern: own };
+  });
+}
+
+const numbered = (keys: readonly string[]): ReadonlyMap<string, number> =>
+  new Map([...new Set(keys)].map((key, i) => [key, i]));
+
+/** A single series whose bars are the candidates. */
+function lookOfBars({ name }: ChartSeries, { x }: SeriesChartModel, candidates?: Candidates): SeriesLook | undefined {
+  if (!candidates?.axes.length || candidates.grid.valuesOf(x.label).length === 0) return undefined;
+  const { grid, axes, determines, valuesOf } = candidates;
+  const { count, indexOf, nameOf } = valuesOf(axes);
+  if (count > MOST_COLOURS || !determines([x.label], axes)) return undefined;
+  const bars = valuesOf([x.label]).points.map((point) => ({
+    x: chartPlace(axisValueAt(grid, point, x.label)) ?? '',
+    colour: indexOf(point),
+    colourName: nameOf(point),
+  }));
+  return { label: name, colour: 0, pattern: 0, bars };
+}
