@@ -1,4 +1,5 @@
 /** Writes the resolution into a PNG, so that LaTeX and word processors give it its size. A canvas writes none. */
+import { crc32 } from '../../../runtime/base/files/crc32.ts';
 
 /** Characters of Base64 for the signature and the header chunk, 33 bytes, behind which the resolution belongs. */
 const HEAD = 44;
@@ -15,13 +16,4 @@ export function withResolution(png: string, dotsPerInch: number): string {
   chunk[16] = 1;
   view.setUint32(17, crc32(chunk.subarray(4, 17)));
   return png.slice(0, HEAD) + btoa(String.fromCharCode(...chunk)) + png.slice(HEAD);
-}
-
-function crc32(bytes: Uint8Array): number {
-  let crc = ~0;
-  for (const byte of bytes) {
-    crc ^= byte;
-    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
-  }
-  return ~crc >>> 0;
 }

@@ -1,6 +1,7 @@
 /** Unpacks files in gzip, bzip2 and Zstandard, and the entries of ZIP archives such as those of NumPy. */
+import { crc32 } from './crc32.ts';
 import { gunzip } from './gunzip.ts';
-import { incompleteFile } from './unreadable-file.ts';
+import { incompleteFile, UnreadableFile } from './unreadable-file.ts';
 
 // Node and browsers have these.
 declare const Response: new (body: object) => { readonly body: object; arrayBuffer(): Promise<ArrayBuffer> };
@@ -21,8 +22,8 @@ export async function unpack(bytes: Uint8Array): Promise<readonly Entry[]> {
   if (!format) return [{ name: '', bytes }];
   try {
     return await format.entriesOf(bytes);
-  } catch {
-    throw incompleteFile(format.what);
+  } catch (error) {
+    throw error instanceof UnreadableFile ? error : incompleteFile(format.what);
   }
 }
 
@@ -68,8 +69,10 @@ async function entriesOfArchive(bytes: Uint8Array): Promise<readonly Entry[]> {
     if (--end < bytes.length - END_RECORD - LONGEST_COMMENT) throw new Error('expected the directory of an archive');
   }
   const entries: Entry[] = [];
+  const directory = view.getUint32(end + 16, true);
+  const directoryEnd = directory + view.getUint32(end + 12, true);
   // The directory at the end has the sizes, which the entries themselves can leave out.
-  for (let at = view.getUint32(end + 16, true), left = view.getUint16(end + 10, true); left > 0; left--) {
+  for (let at = directory; at < directoryEnd; ) {
     const [method, size, nameLength] = [
       view.getUint16(at + 10, true),
       view.getUint32(at + 20, true),
@@ -79,8 +82,19 @@ async function entriesOfArchive(bytes: Uint8Array): Promise<readonly Entry[]> {
     const from = start + 30 + view.getUint16(start + 26, true) + view.getUint16(start + 28, true);
     const packed = bytes.subarray(from, from + size);
     const name = new TextDecoder().decode(bytes.subarray(at + 46, at + 46 + nameLength));
-    entries.push({ name, bytes: method === 0 ? packed : await inflate(packed) });
+    // The checksum does not cover the name, which decides whether an array has labels or test samples.
+    const localName = new TextDecoder().decode(
+      bytes.subarray(start + 30, start + 30 + view.getUint16(start + 26, true)),
+    );
+    if (name !== localName) throw new Error('expected the same name in the entry and in the directory');
+    const content = method === 0 ? packed : await inflate(packed);
+    if (crc32(content) !== view.getUint32(at + 16, true)) {
+      const message = `expected an intact archive, found a wrong checksum for \`${name}\``;
+      throw new UnreadableFile(message, 'write or download the file again');
+    }
+    entries.push({ name, bytes: content });
     at += 46 + nameLength + view.getUint16(at + 30, true) + view.getUint16(at + 32, true);
   }
+  if (entries.length < view.getUint16(end + 10, true)) throw new Error('expected all entries in the directory');
   return entries;
 }

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { deflateRawSync, gzipSync } from 'node:zlib';
 import { keptText } from '../../../../runtime/base/files/arrays/kept-arrays.ts';
 import { readArrays } from '../../../../runtime/base/files/arrays/read-arrays.ts';
+import { crc32 } from '../../../../runtime/base/files/crc32.ts';
 import { withoutDetails } from '../../../../runtime/base/files/large-files.ts';
 import { unpack } from '../../../../runtime/base/files/unpack.ts';
 import { samplesOf } from '../../../../runtime/plugins/datasets/from-arrays/samples.ts';
@@ -44,6 +45,7 @@ function zip(files: Readonly<Record<string, Buffer>>): Buffer {
     const entry = Buffer.alloc(46);
     entry.writeUInt32LE(0x02014b50);
     entry.writeUInt16LE(8, 10);
+    entry.writeUInt32LE(crc32(content), 16);
     entry.writeUInt32LE(packed.length, 20);
     entry.writeUInt32LE(content.length, 24);
     entry.writeUInt16LE(name.length, 28);
@@ -55,6 +57,7 @@ function zip(files: Readonly<Record<string, Buffer>>): Buffer {
   const end = Buffer.alloc(22);
   end.writeUInt32LE(0x06054b50);
   end.writeUInt16LE(Object.keys(files).length, 10);
+  end.writeUInt32LE(Buffer.concat(directory).length, 12);
   end.writeUInt32LE(at, 16);
   return Buffer.concat([...parts, ...directory, end]);
 }
