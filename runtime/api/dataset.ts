@@ -24,6 +24,8 @@ export interface DatasetShape {
   readonly hasValidation?: boolean;
   /** For sparse data: the mean number of stored features of a training sample. */
   readonly nStored?: number;
+  /** If all features are centered and the real labels are not: the mean label, which only an intercept can fit. */
+  readonly labelOffset?: number;
 }
 
 export interface SplitDataset {

@@ -61,6 +61,8 @@ export interface Finding {
   readonly param?: string;
   /** An argument that solves the problem, such as `fold: true`. The editor offers to add it. */
   readonly addArgument?: { readonly name: string; readonly text: string };
+  /** An alternative to `addArgument`, which becomes the second fix. */
+  readonly otherArgument?: { readonly name: string; readonly text: string };
   /** Arguments that solve the problem together. Each is added, or replaces the one of its name. */
   readonly setArguments?: readonly { readonly name: string; readonly text: string }[];
 }

@@ -41,7 +41,7 @@ const plan = (layout: string, machine = 'a100(nodes: 4)'): string =>
   `experiment e { pretrain llama3_8b with parallel(${layout}) on ${machine} for 100e9 tokens }`;
 const method = (...lines: readonly string[]): string => `optimizer mine {\n${lines.join('\n')}\n}`;
 const regression = (args: string): string =>
-  `experiment e { train leastSquares(fromCsv(${args})) with sgd(0.02) for 30 steps }`;
+  `experiment e { train leastSquares(fromCsv(${args}), intercept: true) with sgd(0.02) for 30 steps }`;
 
 /** `«a|b»` is `a` in the guess, and `b` in the intended file. */
 const GUESSES: Readonly<Record<string, string>> = {
@@ -114,6 +114,19 @@ ${method('state m = 0', 'state v = 0', '«m, v|let tuple» = moments(m, v, gradi
   ),
   'a last column of remarks': regression('"./remarks.csv"«|, label: "price"»'),
   'a last column of other text': regression('"./cities.csv"«|, label: "price"»'),
+  'a table without a header': regression('"./bare.csv"«|, header: false»'),
+  'a header of years': regression('"./years.csv", label: "2022"«|, header: true»'),
+  'an id after positional arguments': regression('"./ids.csv", "price"«|, omit: ["Id"]»'),
+  'an id beside an omitted column': regression('"./ids.csv", omit: ["rooms"«|, "Id"»]'),
+  'a word for a missing number': regression('"./unknown.csv"«|, missing: ["unknown"]»'),
+  'the class `None`': 'problem p = softmaxRegression(fromCsv("./none.csv"«|, missing: []»))',
+  'a regression on a constant':
+    'let data = fromCsv("./clean.csv", judged: 0)\nproblem p = leastSquares(data«|, intercept: true»)',
+  'a regression on varied tables': `experiment e {
+  train leastSquares(fromCsv(path«|, omit: ["Id"]»), batch: b«|, intercept: true») with sgd(0.02) for 30 steps
+  vary path = ["./ids.csv"]
+  vary b = [0, 4]
+}`,
 };
 
 const ROWS = ['0.7,5,2.88', '1.2,2,2.41', '1.9,4,4.62', '2.3,1,3.9', '0.4,3,1.7', '1.1,6,4.1'];
@@ -122,6 +135,11 @@ const FILES = {
   'remarks.csv': ['area,rooms,price,Remarks', ...ROWS.map((row) => `${row},checked`)].join('\n'),
   'cities.csv': ['area,rooms,price,city', ...ROWS.map((row, i) => `${row},${i % 2 ? 'Rome' : 'Oslo'}`)].join('\n'),
   'ask.csv': ['area,rooms,price', '9,9,ask', ...ROWS].join('\n'),
+  'bare.csv': ROWS.join('\n'),
+  'years.csv': ['2020,2021,2022', ...ROWS].join('\n'),
+  'ids.csv': ['Id,area,rooms,price', ...ROWS.map((row, i) => `${i},${row}`)].join('\n'),
+  'unknown.csv': ['area,rooms,price', 'unknown,2,3.5', ...ROWS].join('\n'),
+  'none.csv': 'a,label\n1,None\n2,Apnea\n3,Insomnia',
   'clean.csv': ['area,rooms,price', ...ROWS].join('\n'),
   ...Object.fromEntries(
     UNIT_ROWS.map((units, i) => [`units${i}.csv`, ['area,rooms,price', units, ...ROWS].join('\n')]),

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { samplesIn } from '../../runtime/plugins/datasets/from-csv/samples.ts';
-import { hover, services } from './editor/editor-harness.ts';
+import { hover, labels, services } from './editor/editor-harness.ts';
 import { expectIssues } from './marks.ts';
 
 describe('the data of a training', () => {
@@ -40,6 +40,24 @@ describe('the data of a training', () => {
           '3 training and no test samples of 2 numbers, 2 classes; the labels are the column `kind`; 1 missing';
         assert((await hover(text)).includes(said), text);
       }
+    } finally {
+      files.readFile = readFile;
+    }
+  });
+
+  it('complete their column names, inside and outside of quotes', async () => {
+    const files = services.shared.workspace.FileSystemProvider;
+    const { readFile } = files;
+    files.readFile = async () => 'Id,height (m),kind\n1,5,x\n2,1,y\n3,2,x\n';
+    const offered = async (args: string) =>
+      (await labels(`problem p = softmaxRegression(fromCsv("./a.csv", ${args}))`)).filter((label) =>
+        label.startsWith('"'),
+      );
+    try {
+      for (const args of ['omit: |', 'omit: [|]', 'features: ["|"]', 'categorical: ["he|', 'label: "k|"'])
+        assert.deepEqual(await offered(args), ['"Id"', '"height (m)"', '"kind"'], args);
+      assert.deepEqual(await offered('omit: ["Id", "|"]'), ['"height (m)"', '"kind"']);
+      assert.deepEqual(await offered('omit: ["|"], header: false'), ['"0"', '"1"', '"2"']);
     } finally {
       files.readFile = readFile;
     }

@@ -60,6 +60,16 @@ export function probe(parser: ParserServices, document: LangiumDocument, offset:
   return { places: number ? placesAfterNumber(syntax, end, number) : placesOfWord(syntax, end), start, end };
 }
 
+/** What could be written in place of a range of the text. */
+export function placesAt(
+  parser: ParserServices,
+  document: LangiumDocument,
+  { start, end }: Omit<Probe, 'places'>,
+): CursorPlace[] {
+  const syntax = cursorSyntax(parser, document, start);
+  return syntax ? placesOfWord(syntax, end) : [];
+}
+
 function placesOfWord({ state, previous, isFirstOnLine, parseWith }: CursorSyntax, end: number): CursorPlace[] {
   const next = state.next.filter(({ begins }) => !begins);
   if (advance(state, 'ID', 'continues')) {

@@ -14,11 +14,12 @@ import type * as ast from '../../generated/ast.ts';
 import { MISSING_NAME } from '../../syntax/recover.ts';
 import type { AskClient } from '../client-abilities.ts';
 import type { ParserServices } from '../cursor-syntax.ts';
+import { columnOffers, quotedTextAt } from './column-offers.ts';
 import { importPathAt, importPaths } from './import-paths.ts';
 import { linkClassOffers, quotedClassAt } from './link-class-offers.ts';
 import type { Offer } from './offer.ts';
 import { offersAt } from './place-offers.ts';
-import { lineBefore, probe } from './probe.ts';
+import { lineBefore, placesAt, probe } from './probe.ts';
 
 /** Characters that open completion in import paths. */
 const PATH_CHARACTERS: readonly string[] = ['"', '/'];
@@ -61,6 +62,8 @@ export class SynclineCompletionProvider implements CompletionProvider {
       const offers = withoutTwins(linkClassOffers(document.parseResult.value, quoted.start));
       return CompletionList.create(offers.map((offer) => itemOf(offer, range)));
     }
+    const columns = this.quotedColumnsAt(document, offset);
+    if (columns.length > 0) return CompletionList.create(columns);
     // Elsewhere these characters open no completion; `/` may be a division.
     if (PATH_CHARACTERS.includes(params.context?.triggerCharacter ?? '')) return CompletionList.create([]);
     if (params.context?.triggerCharacter === ' ' && !BEFORE_VALUE.test(lineBefore(textDocument.getText(), offset))) {
@@ -69,12 +72,26 @@ export class SynclineCompletionProvider implements CompletionProvider {
     return this.offersAt(document, params);
   }
 
+  private quotedColumnsAt(document: LangiumDocument, offset: number): CompletionItem[] {
+    const { textDocument } = document;
+    const quoted = quotedTextAt(textDocument.getText(), offset);
+    if (!quoted) return [];
+    const range = { start: textDocument.positionAt(quoted.start), end: textDocument.positionAt(quoted.end) };
+    return placesAt(this.parser, document, quoted)
+      .flatMap((place) => columnOffers(place, document, this.catalogs(document)))
+      .map((offer) => itemOf(offer, range));
+  }
+
   private offersAt(document: LangiumDocument, { position, context }: CompletionParams): CompletionList {
     const { textDocument } = document;
     const { places, start, end } = probe(this.parser, document, textDocument.offsetAt(position));
     const range = { start: textDocument.positionAt(start), end: textDocument.positionAt(end) };
     const model = document.parseResult.value as ast.Model;
-    const offers = places.flatMap((place) => offersAt(place, model, this.catalogs(document)));
+    const catalog = this.catalogs(document);
+    const offers = places.flatMap((place) => [
+      ...columnOffers(place, document, catalog),
+      ...offersAt(place, model, catalog),
+    ]);
     // VS Code freezes a complete list from Ctrl+Space when nothing matches any more, and Enter then accepts its item.
     const mayBeNewAxis = !context?.triggerCharacter && BEFORE_AXIS.test(lineBefore(textDocument.getText(), start));
     // After a digit, units are offered instead, so the editor must ask again.

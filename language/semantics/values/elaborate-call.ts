@@ -433,10 +433,14 @@ function checkAcross(
     const { code, severity = 'error', message, hint, param, statement, data } = finding;
     const inBody = statement === undefined ? undefined : spotInBody(kind, finding, context);
     const where = inBody && kind.label !== kind.kind ? ` (in \`${kind.label}\`)` : '';
-    const spot = inBody ?? ((param && spots.get(param)) || callee);
-    const fixes = ast.isArgument(spot.node)
-      ? withArguments(spot.node, finding, context.catalog)
-      : gridFixes(spot, finding);
+    // A fix replaces the marked text, so a fix for no particular argument needs the whole call.
+    const parent = callee.node.$container;
+    const isForCall = finding.addArgument && !param && ast.isCall(parent) && parent.callee === callee.node;
+    const spot = inBody ?? ((param && spots.get(param)) || (isForCall ? { node: parent } : callee));
+    const fixes =
+      ast.isArgument(spot.node) || (isForCall && ast.isCall(spot.node))
+        ? withArguments(spot.node, finding, context.catalog)
+        : gridFixes(spot, finding);
     const drawn = code === DISCONNECTED_CODE && kind.body && { unconnected: kind };
     context.report({ ...simpleError(code, message + where, hint, fixes), severity, spot, data, ...drawn });
   }

@@ -29,7 +29,20 @@ export interface TableColumn extends Heading {
    * the name, as in `time_us`.
    */
   readonly numbers?: readonly (number | undefined)[];
+  /** The note of the table that is about the cells of this column. */
+  readonly note?: string;
 }
+
+/** What differs between tables of measurements and data sets. */
+export interface TableRules {
+  readonly layoutOf: typeof layoutOf;
+  readonly pointsIn: typeof pointsIn;
+  readonly headingIn: typeof headingIn;
+  /** What happens to columns with the same name, as the end of a note. */
+  readonly equalNames: string;
+}
+
+const MEASUREMENTS: TableRules = { layoutOf, pointsIn, headingIn, equalNames: 'the last is used' };
 
 /** Characters from which a table takes the fast path. */
 const LARGE_TABLE = 100_000;
@@ -38,21 +51,26 @@ const SAMPLE_LINES = 40;
 
 /** @throws FileError */
 export function readTable(text: string): Table {
-  return (text.length >= LARGE_TABLE && readLargeTable(text)) || readAnyTable(text);
+  return readByRules(normalizedLines(text), MEASUREMENTS);
+}
+
+/** `text` has normalized lines. @throws FileError */
+export function readByRules(text: string, rules: TableRules): Table {
+  return (text.length >= LARGE_TABLE && readLargeTable(text, rules)) || readAnyTable(text, rules);
 }
 
 /** @throws FileError */
-export const readAnyTable = (text: string): Table => tableOf(parse(text));
+export const readAnyTable = (text: string, rules = MEASUREMENTS): Table => tableOf(parse(text, rules));
 
-/** The same result as `readAnyTable`, or `undefined` if the first rows do not show the format. @throws FileError */
-export function readLargeTable(original: string): Table | undefined {
-  const text = normalizedLines(original.endsWith('\n') ? original : `${original}\n`);
+/** For normalized lines: the result of `readAnyTable`, or `undefined` if the first rows do not show the format. @throws FileError */
+export function readLargeTable(original: string, rules = MEASUREMENTS): Table | undefined {
+  const text = original.endsWith('\n') ? original : `${original}\n`;
   for (const nLines of [SAMPLE_LINES, FIRST_ROWS]) {
-    const sample = tryToParse(text.split('\n', nLines).join('\n'));
+    const sample = tryToParse(text.split('\n', nLines).join('\n'), rules);
     const regular = sample && scanRegularRows(text, sample.format, nLines);
     // Any of the first rows can turn out to be the header.
     if (!sample || !regular || regular.firstIrregular <= FIRST_ROWS) continue;
-    const rest = parse(regular.rest);
+    const rest = parse(regular.rest, rules);
     if (rest.layout.line === sample.layout.line && JSON.stringify(rest.format) === JSON.stringify(sample.format))
       return tableOf(rest, regular);
   }
@@ -60,14 +78,15 @@ export function readLargeTable(original: string): Table | undefined {
 }
 
 interface Parsed {
+  readonly rules: TableRules;
   readonly layout: TableLayout;
   readonly format: RowFormat;
   readonly rows: readonly PointRow[];
   readonly notes: string[];
 }
 
-function parse(text: string): Parsed {
-  const layout = layoutOf(text);
+function parse(text: string, rules: TableRules): Parsed {
+  const layout = rules.layoutOf(text);
   const { delimiter, above, commented } = layout;
   const notes = above.map(({ line }) => `line ${line} is above the header line and is ignored`);
   const otherUnits = [...new Set(layout.units.filter(isOtherUnit))].map((unit) => `\`${unit}\``);
@@ -81,21 +100,21 @@ function parse(text: string): Parsed {
       `line ${line} ${subject}; if \`${cells[0]}\` is a value, put it in quotes, and otherwise add a blank after \`#\``,
     );
   }
-  const points = pointsIn(layout, notes);
+  const points = rules.pointsIn(layout, notes);
   const format = { delimiter, isNumeric: points.isNumeric, marks: decimalMarks(points, delimiter) };
-  return { layout, format, rows: points.rows, notes };
+  return { rules, layout, format, rows: points.rows, notes };
 }
 
-function tryToParse(text: string): Parsed | undefined {
+function tryToParse(text: string, rules: TableRules): Parsed | undefined {
   try {
-    return parse(text);
+    return parse(text, rules);
   } catch (error) {
     if (error instanceof FileError) return undefined;
     throw error;
   }
 }
 
-function tableOf({ layout, format, rows, notes }: Parsed, regular?: RegularRows): Table {
+function tableOf({ rules, layout, format, rows, notes }: Parsed, regular?: RegularRows): Table {
   const lines = [...rows.map(({ line }) => line), ...(regular?.lines ?? [])];
   /** For each row of the table: its index among the parsed rows, followed by the regular ones. */
   const order = lines.map((_, index) => index).sort((a, b) => lines[a] - lines[b]);
@@ -109,16 +128,18 @@ function tableOf({ layout, format, rows, notes }: Parsed, regular?: RegularRows)
       if (!isRowNumbers(cellsOf(column))) notes.push(`column ${column + 1} has no name and is ignored`);
       return [];
     }
-    const heading = headingOf(layout, column);
+    const heading = headingOf(layout, column, rules);
     if (!numeric) {
       const cells = cellsOf(column);
       const alike = alikeWords(cells);
-      if (alike) notes.push(`${alike} in the column \`${header}\` are treated as different values`);
-      return [{ ...heading, header, cells }];
+      const note = alike && `${alike} in the column \`${header}\` are treated as different values`;
+      if (note) notes.push(note);
+      return [{ ...heading, header, cells, ...(note && { note }) }];
     }
     if (heading.unknownUnit !== undefined)
       throw unknownUnit(heading.unknownUnit, `the column \`${header}\``, layout.line);
-    const parsed = numbersIn(rows, column, heading, format.marks[column], notes);
+    const { numbers: parsed, note } = numbersIn(rows, column, heading, format.marks[column]);
+    if (note) notes.push(note);
     const numbers = regular ? mergeNumbers(order, parsed, regular.numbersOf(column), heading) : parsed;
     let cells: readonly string[] | undefined;
     return [
@@ -126,6 +147,7 @@ function tableOf({ layout, format, rows, notes }: Parsed, regular?: RegularRows)
         ...heading,
         header,
         numbers,
+        ...(note && { note }),
         get cells() {
           cells ??= cellsOf(column);
           return cells;
@@ -134,7 +156,7 @@ function tableOf({ layout, format, rows, notes }: Parsed, regular?: RegularRows)
     ];
   });
   const twice = columns.find(({ name }, i) => columns.findIndex((one) => one.name === name) < i);
-  if (twice) notes.push(`several columns are called \`${twice.name}\`; the last is used`);
+  if (twice) notes.push(`several columns are called \`${twice.name}\`; ${rules.equalNames}`);
   return { columns, nRows: order.length, lines: order.map((index) => lines[index]), notes };
 }
 
@@ -174,9 +196,9 @@ export function unknownUnit(unit: string, what: string, line: number): FileError
   return new FileError(line, `\`${unit}\` of ${what} ${why}`, hint);
 }
 
-function headingOf({ head, units }: TableLayout, column: number): Heading {
+function headingOf({ head, units }: TableLayout, column: number, rules: TableRules): Heading {
   const unit = tableUnit(units[column] ?? '');
-  const heading = headingIn(head[column]);
+  const heading = rules.headingIn(head[column]);
   // The name can have a unit too, which the one below repeats.
   return unit ? { name: heading.isPartOfName ? head[column] : heading.name, unit } : heading;
 }
@@ -186,8 +208,7 @@ function numbersIn(
   column: number,
   { name, unit, isPartOfName }: Heading,
   mark: DecimalMark,
-  notes: string[],
-): (number | undefined)[] {
+): { readonly numbers: (number | undefined)[]; readonly note?: string } {
   const odd: string[] = [];
   const numbers = rows.map(({ line, cells, figures }) => {
     const cell = cells[column] ?? '';
@@ -201,8 +222,8 @@ function numbersIn(
     return inBaseUnits(value, own);
   });
   const more = odd.length > 1 ? ` and ${odd.length - 1} more` : '';
-  if (odd.length > 0) notes.push(`${odd[0]}${more} in the column \`${name}\`: expected a number; ignored`);
-  return numbers;
+  if (odd.length === 0) return { numbers };
+  return { numbers, note: `${odd[0]}${more} in the column \`${name}\`: expected a number; ignored` };
 }
 
 /** Detects the row numbers that pandas writes in the first column. */

@@ -41,31 +41,60 @@ export const normalizedLines = (text: string): string => text.normalize('NFC').r
 /** @throws FileError if there is no table. */
 export function layoutOf(text: string): TableLayout {
   const lines = normalizedLines(text);
-  // Excel can declare the separator in the first line.
-  const said = /^sep=(.)\n/i.exec(lines)?.[1];
-  const found = (said ? [said] : DELIMITERS).flatMap((delimiter) => {
-    const first = namedRows(rowsIn(lines, delimiter, FIRST_ROWS), delimiter);
-    const start =
-      headIn(first, commentsIn(lines, delimiter)) ??
-      headIn(inLineOrder([...first, ...hashRowsIn(lines, delimiter, FIRST_ROWS)]), []);
-    return start ? [{ delimiter, ...start }] : [];
-  });
-  const best = found.reduce((a, b) => (b.nFigures > a.nFigures ? b : a), found[0]);
+  const best = headAboveNumbers(lines);
   if (!best) throw noTable(lines);
-  const longer = best.delimiter !== ',' && best.head[0].includes(',') && longerThanHead(rowsIn(lines, ',', 3));
+  const longer =
+    best.delimiter !== ',' && best.head[0].includes(',') && longerThanHead(rowsIn(lines, ',', { limit: 3 }));
   if (longer) throw longer;
   const rows = namedRows(rowsIn(lines, best.delimiter), best.delimiter);
   const isAgain = ({ cells }: TableRow) => best.head.every((name, i) => name === cells[i]);
   const below = rows.filter((row) => row.line > best.line && !isAgain(row));
-  const hashed = hashRowsIn(lines, best.delimiter).filter(
-    ({ line, cells }) => line > best.line && cells.length >= lengthOf(best.head) && lengthOf(cells) <= best.head.length,
+  return {
+    ...best,
+    ...withHashRows(lines, best, below),
+    above: rows.filter(({ line, cells }) => line < best.line && cells.filter(numberCellIn).length > 1),
+  };
+}
+
+/** The possible separators. Excel can declare one in the first line. */
+export function delimitersOf(text: string): readonly string[] {
+  const said = /^sep=(.)\n/i.exec(text)?.[1];
+  return said ? [said] : DELIMITERS;
+}
+
+/** The separator and the header that have the most numbers below them. */
+export function headAboveNumbers(text: string): (Head & { readonly delimiter: string }) | undefined {
+  const found = delimitersOf(text).flatMap((delimiter) => {
+    const first = namedRows(rowsIn(text, delimiter, { limit: FIRST_ROWS }), delimiter);
+    const start =
+      headIn(first, commentsIn(text, delimiter)) ??
+      headIn(inLineOrder([...first, ...hashRowsIn(text, delimiter, { limit: FIRST_ROWS })]), []);
+    return start ? [{ delimiter, ...start }] : [];
+  });
+  return found.reduce((a, b) => (b.nFigures > a.nFigures ? b : a), found[0]);
+}
+
+interface RowOptions {
+  /** Number of lines to read; all if absent. */
+  readonly limit?: number;
+  /** Whether rows without numbers, such as `+,-` and `#fff,white`, can be data. */
+  readonly allowsWords?: boolean;
+}
+
+/** Adds the data rows that begin with `#` to the rows `below` the header. */
+export function withHashRows(
+  text: string,
+  { delimiter, head, line: start }: Pick<TableLayout, 'delimiter' | 'head' | 'line'>,
+  below: readonly TableRow[],
+  options?: RowOptions,
+): Pick<TableLayout, 'rows' | 'commented'> {
+  const hashed = hashRowsIn(text, delimiter, options).filter(
+    ({ line, cells }) => line > start && cells.length >= lengthOf(head) && lengthOf(cells) <= head.length,
   );
   const isComment = createCommentTest(below);
   return {
-    ...best,
     rows: inLineOrder([...below, ...hashed.filter((row) => !isComment(row))]),
     commented: hashed.filter(isComment),
-    above: rows.filter(({ line, cells }) => line < best.line && cells.filter(numberCellIn).length > 1),
   };
 }
 
@@ -73,7 +102,7 @@ export function layoutOf(text: string): TableLayout {
  * Removes the name or number that R and pandas print before each row without a column name. Not for tables with commas,
  * because numbers such as `1,024` also make rows longer.
  */
-function namedRows(rows: readonly TableRow[], delimiter: string): readonly TableRow[] {
+export function namedRows(rows: readonly TableRow[], delimiter: string): readonly TableRow[] {
   const [head, ...others] = rows;
   if ((delimiter !== ' ' && delimiter !== '\t') || !head || /[,;]/.test(head.cells.join(''))) return rows;
   const areNamed = others.length > 0 && others.every(({ cells }) => cells.length === head.cells.length + 1);
@@ -85,11 +114,11 @@ const OTHERS = [
   { start: /^\s*</, found: 'HTML or XML' },
 ];
 
-function noTable(text: string): FileError {
+export function noTable(text: string): FileError {
   const other = OTHERS.find(({ start }) => start.test(text));
   if (other)
     return new FileError(1, `expected a table, found ${other.found}`, 'save it as CSV, in pandas with `to_csv`');
-  const rows = rowsIn(text, ',', 3);
+  const rows = rowsIn(text, ',', { limit: 3 });
   const hint = 'such as `size,time`';
   const longer = longerThanHead(rows);
   if (longer) return longer;
@@ -119,29 +148,33 @@ export function uneven({ line, cells }: TableRow, width: number, delimiter: stri
 }
 
 /** Rows with content. Comments and the lines of drawn tables are skipped. */
-function rowsIn(text: string, delimiter: string, most = 0): TableRow[] {
+export function rowsIn(text: string, delimiter: string, { limit = 0, allowsWords }: RowOptions = {}): TableRow[] {
   const plain = text.replace(/^[ \t]*#.*$/gm, '').replace(/^sep=.$/im, '');
-  const data = delimiter === ' ' ? alignedRows(plain, most) : parsedRows(plain, delimiter, most);
+  const data = delimiter === ' ' ? alignedRows(plain, limit) : parsedRows(plain, delimiter, limit);
   let next = 1;
   return data.flatMap((fields) => {
     const line = next;
     next += 1 + fields.reduce((sum, field) => sum + (field.includes('\n') ? field.split('\n').length - 1 : 0), 0);
     const cells = fields.map(cellOf);
     const isRule = cells.every((cell) => /^(?:[-+=:|]*|```\w*)$/.test(cell));
-    return isRule ? [] : [{ line, cells }];
+    const isData = !isRule || (allowsWords && delimiter !== '|' && areSigns(cells));
+    return isData ? [{ line, cells }] : [];
   });
 }
+
+const areSigns = (cells: readonly string[]): boolean => lengthOf(cells) > 1 && cells.every((cell) => cell.length <= 2);
 
 export const cellOf = (field: string): string => fromText(plainBlanks(field).trim());
 
 /** Lines that begin with `#` but look like data: no blank follows it, and they have a number or a spreadsheet error. */
-function hashRowsIn(text: string, delimiter: string, limit?: number): TableRow[] {
+export function hashRowsIn(text: string, delimiter: string, { limit, allowsWords }: RowOptions = {}): TableRow[] {
   if (!text.includes('#')) return [];
   return text.split('\n', limit).flatMap((content, index) => {
     if (!/^[ \t]*#\S/.test(content)) return [];
     const [fields] = delimiter === ' ' ? alignedRows(content, 1) : parsedRows(content, delimiter, 1);
     const cells = fields.map(cellOf);
-    const isData = !/^#+\s/.test(cells[0]) && cells.some((cell) => isErrorCell(cell) || numberCellIn(cell));
+    const isData =
+      !/^#+\s/.test(cells[0]) && cells.some((cell) => allowsWords || isErrorCell(cell) || numberCellIn(cell));
     return isData ? [{ line: index + 1, cells }] : [];
   });
 }
@@ -155,7 +188,7 @@ function createCommentTest(others: readonly TableRow[]): (row: TableRow) => bool
     !isErrorCell(first) && (isNumeric || (!/^#\d+$/.test(first) && known.has(first.slice(1))));
 }
 
-const inLineOrder = (rows: readonly TableRow[]): TableRow[] => rows.toSorted((a, b) => a.line - b.line);
+export const inLineOrder = (rows: readonly TableRow[]): TableRow[] => rows.toSorted((a, b) => a.line - b.line);
 
 const parsedRows = (text: string, delimiter: string, most: number): string[][] =>
   Papa.parse<string[]>(text, { delimiter, newline: '\n', preview: most }).data;
@@ -171,7 +204,7 @@ function alignedRows(text: string, most: number): string[][] {
 }
 
 /** Column names after `#`, as NumPy and gnuplot write them. Names between blanks may contain single ones, or not. */
-function commentsIn(text: string, delimiter: string): TableRow[] {
+export function commentsIn(text: string, delimiter: string): TableRow[] {
   const start = text.split('\n', FIRST_ROWS);
   return start.flatMap((content, index) => {
     const names = /^[ \t]*#[ \t]*(.*\S)/.exec(content)?.[1];
@@ -228,7 +261,7 @@ function headIn(rows: readonly TableRow[], comments: readonly TableRow[]): Head 
   return { line: head.line, head: head.cells, units: [], nFigures };
 }
 
-function areUnits(cells: readonly string[], names: readonly string[]): boolean {
+export function areUnits(cells: readonly string[], names: readonly string[]): boolean {
   const units = cells.map(bare).filter((cell) => !isMissing(cell));
   const isUnit = (text: string): boolean => tableUnit(text) !== undefined || isOtherUnit(text);
   return units.length > 0 && units.every(isUnit) && lengthOf(names) >= lengthOf(cells);
@@ -238,7 +271,7 @@ function areUnits(cells: readonly string[], names: readonly string[]): boolean {
 const isWord = (cell: string): boolean => /\p{L}/u.test(cell.replace(/\d[eE](?=[-+]?\d)/g, ''));
 
 /** Removes the brackets of units such as `[us]` and `(us)`. */
-const bare = (cell: string): string => cell.replace(/^[[(<](.*)[\])>]$/, '$1');
+export const bare = (cell: string): string => cell.replace(/^[[(<](.*)[\])>]$/, '$1');
 
 /** Number of cells without empty ones at the end. */
 export const lengthOf = (cells: readonly string[]): number => cells.findLastIndex((cell) => cell !== '') + 1;

@@ -22,7 +22,7 @@ export const SUMMARY =
   /^(?:(?:grand |sub)?total|sum|average|avg|mean|median|min|max|minimum|maximum|count|std(?:dev)?|gesamt|summe|mittelwert|somme|moyenne|totale?|suma|promedio|media|合计|总计|平均值?):?$/i;
 
 /** Cells without a result, or too narrow for it: `inf`, `#DIV/0!`, `####`. */
-const NO_RESULT = /^(?:[-+]?inf(?:inity)?|#[\w/]+[!?]?|#+)$/i;
+export const NO_RESULT = /^(?:[-+]?inf(?:inity)?|#[\w/]+[!?]?|#+)$/i;
 
 /**
  * Adds a note for everything that is omitted.
@@ -36,7 +36,7 @@ export function pointsIn(layout: TableLayout, notes: string[]): Points {
 }
 
 /** @throws FileError for a row of numbers that does not match the header. */
-function isWhole(row: PointRow, { head, delimiter }: TableLayout, notes: string[]): boolean {
+export function isWhole(row: PointRow, { head, delimiter }: TableLayout, notes: string[]): boolean {
   const { line, cells, figures } = row;
   if (lengthOf(cells) > head.length) throw uneven(row, head.length, delimiter);
   if (cells.length >= lengthOf(head)) return true;
@@ -45,7 +45,7 @@ function isWhole(row: PointRow, { head, delimiter }: TableLayout, notes: string[
   return false;
 }
 
-function holdsNumbers(rows: readonly PointRow[], column: number): boolean {
+export function holdsNumbers(rows: readonly PointRow[], column: number): boolean {
   let [nFigures, nWords] = [0, 0];
   for (const { cells, figures } of rows) {
     if (figures[column]) nFigures++;
@@ -55,7 +55,7 @@ function holdsNumbers(rows: readonly PointRow[], column: number): boolean {
   return nFigures > 0 && nFigures >= nWords;
 }
 
-function isPoint(
+export function isPoint(
   { line, cells, figures }: PointRow,
   isNumeric: readonly boolean[],
   { head }: TableLayout,

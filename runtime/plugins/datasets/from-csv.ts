@@ -5,20 +5,35 @@ import type { Finding } from '../../api/issue.ts';
 import type { Dataset } from '../../api/oracles.ts';
 import { findingOf } from '../../base/index.ts';
 import { describeSamples, splitSamples, testRows } from '../../training/index.ts';
-import { type Choice, labelArgument, samplesIn } from './from-csv/samples.ts';
+import type { Choice } from './from-csv/choice.ts';
+import { labelArgument } from './from-csv/choose-columns.ts';
+import { type Samples, samplesIn } from './from-csv/samples.ts';
+import { readableTableIn } from './from-csv/table-in.ts';
+import { headerWarnings } from './from-csv/warnings.ts';
+
+const TEXTS = { kind: 'text', list: true, optional: true, isAdded: true } as const;
 
 export const fromCsv = defineDataset({
   name: 'fromCsv',
   since: '0.2.0',
-  summary: 'Samples from a CSV or Parquet file with a header: `height,weight,class`.',
+  summary: 'Samples from a CSV or Parquet file, one per row: `height,weight,class`.',
   doc: `One sample per row. One column has the labels, and every other one is a feature. Unless the \`label\` argument names it, the label column is the column called \`label\`,
 \`target\`, \`class\` or \`y\`, or else the last; a warning appears if both are possible. The pandas index is not treated as a column. Words, and integers
 with up to 20 different values, are classes; other numbers are real labels.
 
-- **Features** that are numbers are standardized to mean 0 and standard deviation 1, unless \`standardized\` is false. Missing values are replaced by the mean.
-- **Words** among the features, up to 20 different ones, become one feature per word: 1 for the word of the row and 0 for the others.
-- **Ignored** are rows without a label, and columns with more than 20 different words; a warning names them.
-- **Units** can be in a row below the header. Sizes, times and rates are converted to base units; others, such as \`EUR\`, are named in a warning.
+- **The header** is the row of names above the samples, or \`0,1,2,...\` as pandas writes it. Another first row with the types of the rows below is a
+  sample, with a warning. In a table of only words, the first row is the header unless at least half of its words recur below.
+- **Numbers** are standardized to mean 0 and standard deviation 1, unless \`standardized\` is false; a constant column becomes 0. A column is numeric if
+  at least half of its values are. Missing numbers are replaced by the mean.
+- **Words** among the features, up to 20 different ones, become one feature per word: 1 for the word of the row and 0 for the others. The empty cell
+  and each mark such as \`NA\` count as a word here.
+- **Missing** are empty cells, \`NA\`, \`N/A\`, \`NaN\`, \`null\`, \`None\`, \`nil\`, \`?\`, \`.\`, dashes and spreadsheet errors. In a column of words, \`none\` is a
+  value, and so is \`-\` beside \`+\`.
+- **Ignored** with a warning are rows without a label, columns without a name or with more than 20 different words, and summary rows, which lack a
+  number and have a word such as \`Total\`. An \`Average\` that recurs in a column of words is a value.
+- **Ids** and row numbers are features, with a warning that offers \`omit\`.
+- **Units** can follow a name, or be in a row below the header. Sizes, times and rates are converted to base units; with others, as in
+  \`height (m)\`, the numbers are used as written.
 - **Comments** start with \`#\` and a blank. Rows that start with a spreadsheet error such as \`#N/A\`, or with a name such as \`#7\`, are data.
 
 In each class, every \`judged\`-th row is a test sample. The table can come from a spreadsheet: commas, semicolons or tabs, decimal points
@@ -43,6 +58,7 @@ with gzip, bzip2, Zstandard or ZIP, and may be up to 64 MiB. Hover and results s
       default: '',
       doc: 'Name of the column with the labels; if empty, the column called `label`, `target`, `class` or `y`, or else the last column.',
       suggestions: ['"class"'],
+      columnNames,
     },
     standardized: {
       kind: 'boolean',
@@ -61,6 +77,7 @@ with gzip, bzip2, Zstandard or ZIP, and may be up to 64 MiB. Hover and results s
       isAdded: true,
       doc: 'Name of the column that identifies the client of each row, for `split: byClient`. It is not a feature.',
       suggestions: ['"client"'],
+      columnNames,
     },
     labels: {
       kind: 'choice',
@@ -69,21 +86,43 @@ with gzip, bzip2, Zstandard or ZIP, and may be up to 64 MiB. Hover and results s
       doc: 'How numeric labels are read. By default, up to 20 different integers are classes, except in problems that only do regression.',
       choices: { classes: 'Each different label is a class.', real: 'Labels keep their values, as for regression.' },
     },
+    features: {
+      ...TEXTS,
+      doc: 'Names of the feature columns, in the order of the weights. By default, all columns except the labels and clients.',
+      calledElsewhere: ['usecols', 'columns', 'select'],
+      columnNames,
+    },
+    omit: {
+      ...TEXTS,
+      doc: 'Names of columns that are not features, such as ids.',
+      calledElsewhere: ['drop', 'exclude', 'ignore'],
+      columnNames,
+    },
+    header: {
+      kind: 'boolean',
+      optional: true,
+      isAdded: true,
+      doc: 'Whether the table has a header; guessed by default. Without one, the columns are called `"0"`, `"1"` and so on, as in pandas.',
+    },
+    missing: {
+      ...TEXTS,
+      doc: 'Words and numbers that are read as empty cells. They replace the usual marks in columns of words, so `[]` makes `None` a class. Numeric columns also keep the usual marks.',
+      suggestions: ['["unknown", "-999"]', '[]'],
+      calledElsewhere: ['navalues'],
+    },
+    categorical: {
+      ...TEXTS,
+      doc: 'Names of columns that become one feature per value, even if they have numbers or more than 20 different words.',
+      columnNames,
+    },
   },
   examples: ['fromCsv("./mine.csv", label: "class")'],
   calledElsewhere: ['fromparquet'],
   check: (values): readonly Finding[] => {
     try {
-      const { notes, doubt } = samplesIn(values);
-      const leftOut = (message: string): Finding => ({
-        code: 'dataset/left-out',
-        severity: 'warning',
-        message,
-        param: 'file',
-      });
-      return [...(doubt ? [doubt] : []), ...notes.map(leftOut)];
+      return samplesIn(values).warnings;
     } catch (error) {
-      return [findingOf(error, 'dataset/format')];
+      return withHeaderAdvice(findingOf(error, 'dataset/format'), values);
     }
   },
   forRegression: (values) => ({ ...values, labels: values.labels ?? 'real' }),
@@ -98,12 +137,13 @@ with gzip, bzip2, Zstandard or ZIP, and may be up to 64 MiB. Hover and results s
   },
   describe(values) {
     const { shape } = splitOf(values);
-    const { all, label, nFilled, notes, encodedRemarks } = samplesIn(values);
+    const { all, label, nFilled, notes, encodedRemarks, remarks: skipped } = samplesIn(values);
     const filled = nFilled === 1 ? '1 missing number has' : `${nFilled.toLocaleString('en')} missing numbers have`;
     const remarks = [
       `the labels are the column \`${label}\``,
       ...(nFilled > 0 ? [`${filled} the mean`] : []),
       ...(encodedRemarks ? [`each text in the column \`${encodedRemarks}\` is a feature`] : []),
+      ...skipped,
       ...notes,
     ];
     return describeSamples(shape, all.nSamples - shape.nSamples, { remarks });
@@ -111,20 +151,45 @@ with gzip, bzip2, Zstandard or ZIP, and may be up to 64 MiB. Hover and results s
   build: (values) => splitOf(values).build(),
 });
 
+/** A column can be unknown because the header was read as a sample. */
+function withHeaderAdvice(finding: Finding, values: Choice): readonly Finding[] {
+  const table = readableTableIn(values);
+  const { label, client, features = [], omit = [], categorical = [] } = values;
+  const names = [label || undefined, client, ...features, ...omit, ...categorical];
+  const namesFirstRow =
+    table?.guess?.isHeader === false &&
+    table.guess.cells.some((cell) => names.includes(cell) && !table.columns.some(({ header }) => header === cell));
+  if (namesFirstRow) return [{ ...finding, param: undefined, addArgument: { name: 'header', text: 'true' } }];
+  return [finding, ...(table ? headerWarnings(table) : [])];
+}
+
+function columnNames(file: string, written: Readonly<Record<string, string | undefined>>): readonly string[] {
+  const header = [true, false].find((value) => String(value) === written.header);
+  return readableTableIn({ file, header })?.columns.map((column) => column.header) ?? [];
+}
+
+/** The mean of the labels, if it exceeds a tenth of their standard deviation. */
+function offsetOf(labels: Float64Array): number | undefined {
+  const mean = labels.reduce((sum, label) => sum + label, 0) / labels.length;
+  const variance = labels.reduce((sum, label) => sum + (label - mean) ** 2, 0) / labels.length;
+  return Math.abs(mean) > Math.sqrt(variance) / 10 ? mean : undefined;
+}
+
 /** The samples are only copied for a run. */
 interface Split {
   readonly shape: DatasetShape;
   build(): SplitDataset;
 }
 
-function createSplit(all: Dataset, judged: number): Split {
+function createSplit({ all, isCentered }: Samples, judged: number): Split {
   const { nFeatures, nClasses, labels, clients } = all;
   const isTest = testRows(labels, nClasses, judged);
   const nSamples = isTest.filter((test) => !test).length;
   const nClients = clients && new Set(clients.filter((_, row) => !isTest[row])).size;
+  const labelOffset = isCentered && nClasses === null ? offsetOf(labels) : undefined;
   let built: SplitDataset | undefined;
   return {
-    shape: { nSamples, nFeatures, nClasses, ...(clients && { nClients }) },
+    shape: { nSamples, nFeatures, nClasses, ...(clients && { nClients }), ...(labelOffset && { labelOffset }) },
     build() {
       built ??= splitSamples(all, judged);
       return built;
@@ -136,9 +201,10 @@ function createSplit(all: Dataset, judged: number): Split {
 const splits = new WeakMap<Dataset, Map<number, Split>>();
 
 function splitOf(values: Choice & { readonly judged: number }): Split {
-  const { all } = samplesIn(values);
+  const samples = samplesIn(values);
+  const { all } = samples;
   const known = splits.get(all) ?? new Map<number, Split>();
-  const split = known.get(values.judged) ?? createSplit(all, values.judged);
+  const split = known.get(values.judged) ?? createSplit(samples, values.judged);
   splits.set(all, known.set(values.judged, split));
   return split;
 }

@@ -123,6 +123,7 @@ function shapeOfChoice(values: Choice & { readonly data: BoundKind<DatasetDescri
     nClients,
     nStored,
     hasValidation,
+    labelOffset,
   } = datasetShape(values.data);
   const nChosen =
     classes.length === 0
@@ -140,6 +141,7 @@ function shapeOfChoice(values: Choice & { readonly data: BoundKind<DatasetDescri
     ...(nLabels && { nLabels }),
     ...(nStored !== undefined && shrink === 1 && values.scale !== 'signed' && { nStored }),
     ...(nClients && { nClients }),
+    ...(labelOffset && values.scale === 'none' && { labelOffset }),
   };
 }
 

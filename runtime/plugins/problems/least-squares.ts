@@ -18,6 +18,7 @@ import {
   unusedSampling,
   workOnSamples,
 } from '../../training/index.ts';
+import { checkIntercept, equationsWithIntercept } from './least-squares/intercept.ts';
 import { MOST_SOLVED, normalEquations } from './least-squares/normal-equations.ts';
 import { L1_PARAM, withL1 } from './shared/l1-term.ts';
 
@@ -28,6 +29,9 @@ export const leastSquares = defineProblem({
   name: 'leastSquares',
   summary: 'Linear regression on a data set with real labels: half the mean squared residual.',
   doc: `\`f(x) = 1/(2 n) sum (a_i . x - y_i)^2\` over n samples; the gradient of a sample is \`(a_i . x - y_i) a_i\`. The start is 0.
+
+**Intercept** With \`intercept: true\`, every sample a has a further feature 1, whose weight is the last one. Most tables need it, because
+\`fromCsv\` centers the features; a warning says so. As in scikit-learn's \`Lasso\`, \`l1\` does not penalize it.
 
 **Smoothness** and **strong convexity** are the largest and the smallest eigenvalue of \`H = 1/n sum a a^T\`, the **optimum** solves \`H x
 = 1/n sum y a\`; they are known for up to ${MOST_SOLVED} features. With fewer samples than features, the smallest eigenvalue is 0, and
@@ -54,13 +58,21 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
     ...MIXTURE_PARAMS,
     objective: OBJECTIVE_PARAM,
     sampling: SAMPLE_ORDER_PARAM,
-    l1: L1_PARAM,
+    l1: { ...L1_PARAM, doc: L1_PARAM.doc.replace('including a bias', 'except the intercept') },
+    intercept: {
+      kind: 'boolean',
+      optional: true,
+      isAdded: true,
+      doc: 'Whether the model adds a learned constant to its predictions; `false` by default.',
+      calledElsewhere: ['fitintercept', 'bias'],
+    },
   },
   knownAs: ['linear regression', 'Lasso'],
   examples: [
     'leastSquares(gaussianRegression)',
     'leastSquares(gaussianRegression(features: 3, condition: 4), batch: 1)',
     'leastSquares(gaussianRegression(noise: 0.1), batch: 8)',
+    'leastSquares(gaussianRegression(noise: 0.1), intercept: true)',
   ],
   metrics: [
     {
@@ -89,18 +101,24 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
     },
   ],
   isRegression: true,
-  check: ({ data }) => checkData('leastSquares', regressionData(data), 'real labels'),
+  check({ data: given, intercept }) {
+    const data = regressionData(given);
+    const errors = checkData('leastSquares', data, 'real labels');
+    return errors.length > 0 || intercept !== undefined ? errors : checkIntercept(data);
+  },
   unused: unusedSampling,
-  facts: ({ data: given, batch, split, l1 = 0 }) => {
+  facts: ({ data: given, batch, split, l1 = 0, intercept = false }) => {
     const data = regressionData(given);
     const { nSamples, nFeatures, nStored = nFeatures } = datasetShape(data);
     const perGradient = samplesPerGradient({ batch, split }, nSamples);
-    const known = nFeatures <= MOST_SOLVED ? normalEquations(data.descriptor.build(data.values).train) : undefined;
+    const solve = intercept ? equationsWithIntercept : normalEquations;
+    const known = nFeatures <= MOST_SOLVED ? solve(data.descriptor.build(data.values).train) : undefined;
     return {
-      dimension: nFeatures,
-      ...workOnSamples({ batch, split }, nSamples, nStored),
+      dimension: nFeatures + Number(intercept),
+      ...workOnSamples({ batch, split }, nSamples, nStored + Number(intercept)),
       isConvex: true,
       ...(l1 > 0 && { l1 }),
+      ...(l1 > 0 && intercept && { nPenalized: nFeatures }),
       role: 'minimum',
       selectsSamples: true,
       nClasses: null,
@@ -116,39 +134,44 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
       }),
     };
   },
-  build: ({ data: given, batch, split, concentration, l1 = 0 }, setting) => {
+  build: ({ data: given, batch, split, concentration, l1 = 0, intercept = false }, setting) => {
     const data = regressionData(given);
     const { train, test, validation } = data.descriptor.build(data.values);
-    const { nFeatures: d } = train;
-    const optimum = d <= MOST_SOLVED && l1 === 0 ? normalEquations(train).optimum : undefined;
+    const { nFeatures } = train;
+    const d = nFeatures + Number(intercept);
+    const solve = intercept ? equationsWithIntercept : normalEquations;
+    const optimum = nFeatures <= MOST_SOLVED && l1 === 0 ? solve(train).optimum : undefined;
     const sampler = createSampler(train, { batch, split, concentration }, setting);
     const model = createLinearModel(train, sampler);
     const local = localData({ train, test, validation, partition: sampler, split, setting }, (x, samples) => ({
       loss: lossOf(model.scoreAll(samples, x)),
     }));
-    return withL1(l1, {
-      dimension: d,
-      labels: { nClasses: null },
-      data: train,
-      start: (x) => x.fill(0),
-      gradient(x, out, random, worker = 0, relabel) {
-        const { count, scores, labels } = model.scoreBatch(x, random, worker, relabel);
-        for (let k = 0; k < count; k++) scores[k] = (scores[k] - labels[k]) / count;
-        model.addGradient(scores, out.fill(0));
+    return withL1(
+      { l1, nPenalized: nFeatures },
+      {
+        dimension: d,
+        labels: { nClasses: null },
+        data: train,
+        start: (x) => x.fill(0),
+        gradient(x, out, random, worker = 0, relabel) {
+          const { count, scores, labels } = model.scoreBatch(x, random, worker, relabel);
+          for (let k = 0; k < count; k++) scores[k] = (scores[k] - labels[k]) / count;
+          model.addGradient(scores, out.fill(0));
+        },
+        local,
+        smoothness: (worker) => dataSmoothness(local.samples(worker), { bias: intercept }),
+        batchLoss: (x, random, worker) => lossOf(model.scoreBatch(x, random, worker)),
+        measure(x: Float64Array) {
+          let squared = optimum ? 0 : Number.NaN;
+          if (optimum) for (let j = 0; j < d; j++) squared += (x[j] - optimum[j]) ** 2;
+          return {
+            loss: lossOf(model.scoreAll(train, x)),
+            distance: Math.sqrt(squared),
+            testLoss: lossOf(model.scoreAll(test, x)),
+          };
+        },
       },
-      local,
-      smoothness: (worker) => dataSmoothness(local.samples(worker)),
-      batchLoss: (x, random, worker) => lossOf(model.scoreBatch(x, random, worker)),
-      measure(x: Float64Array) {
-        let squared = optimum ? 0 : Number.NaN;
-        if (optimum) for (let j = 0; j < d; j++) squared += (x[j] - optimum[j]) ** 2;
-        return {
-          loss: lossOf(model.scoreAll(train, x)),
-          distance: Math.sqrt(squared),
-          testLoss: lossOf(model.scoreAll(test, x)),
-        };
-      },
-    });
+    );
   },
 });
 

@@ -122,28 +122,31 @@ separated: the loss goes to zero as the weights grow.
       return { loss: meanLoss + penaltyAt(x), meanLoss, accuracy: accuracyOf(scored) };
     }
     const local = localData({ train, test, validation, partition: sampler, split, setting }, evaluate);
-    return withL1(l1, {
-      dimension,
-      labels: { nClasses: 2 },
-      data: train,
-      start: (x) => x.fill(0),
-      gradient(x, out, random, worker = 0, relabel) {
-        for (let j = 0; j < dimension; j++) out[j] = regularization * x[j];
-        const { count, scores, labels } = model.scoreBatch(x, random, worker, relabel);
-        for (let k = 0; k < count; k++) {
-          const sign = signOf(labels[k]);
-          scores[k] = (sign * logisticDerivative(sign * scores[k])) / count;
-        }
-        model.addGradient(scores, out);
+    return withL1(
+      { l1 },
+      {
+        dimension,
+        labels: { nClasses: 2 },
+        data: train,
+        start: (x) => x.fill(0),
+        gradient(x, out, random, worker = 0, relabel) {
+          for (let j = 0; j < dimension; j++) out[j] = regularization * x[j];
+          const { count, scores, labels } = model.scoreBatch(x, random, worker, relabel);
+          for (let k = 0; k < count; k++) {
+            const sign = signOf(labels[k]);
+            scores[k] = (sign * logisticDerivative(sign * scores[k])) / count;
+          }
+          model.addGradient(scores, out);
+        },
+        local,
+        smoothness: (worker) => dataSmoothness(local.samples(worker), { bias: true }) / 4 + regularization,
+        batchLoss: (x, random, worker) => meanLossOf(model.scoreBatch(x, random, worker)) + penaltyAt(x),
+        measure(x: Float64Array) {
+          const { loss, accuracy } = evaluate(x, train);
+          return { loss, accuracy, testAccuracy: accuracyOf(model.scoreAll(test, x)) };
+        },
       },
-      local,
-      smoothness: (worker) => dataSmoothness(local.samples(worker), { bias: true }) / 4 + regularization,
-      batchLoss: (x, random, worker) => meanLossOf(model.scoreBatch(x, random, worker)) + penaltyAt(x),
-      measure(x: Float64Array) {
-        const { loss, accuracy } = evaluate(x, train);
-        return { loss, accuracy, testAccuracy: accuracyOf(model.scoreAll(test, x)) };
-      },
-    });
+    );
   },
 });
 

@@ -137,36 +137,39 @@ difference of the rows.`,
       const { loss, accuracy } = createJudge(samples, nClasses)(x);
       return { loss: loss + penaltyAt(x), meanLoss: loss, accuracy };
     });
-    return withL1(l1, {
-      dimension,
-      labels: { nClasses },
-      data: train,
-      start: (x) => x.fill(0),
-      gradient(x, out, random, worker = 0, relabel) {
-        const n = sampler.size(worker);
-        if (isWhole && !isSelected && !relabel) {
-          writeScaled(x, regularization, out);
-          outputGradients.set(judgeTrain(x).outputGradients);
-          affine.addMean(outputGradients, features, local.samples().rows, n, out);
-        } else {
-          draw(n, random, worker, relabel);
-          affine.writeCrossEntropy(x, regularization, drawn, n, out);
-        }
-      },
-      local: {
-        ...local,
-        select(selection) {
-          isSelected = selection !== undefined;
-          sampler.select(selection);
+    return withL1(
+      { l1 },
+      {
+        dimension,
+        labels: { nClasses },
+        data: train,
+        start: (x) => x.fill(0),
+        gradient(x, out, random, worker = 0, relabel) {
+          const n = sampler.size(worker);
+          if (isWhole && !isSelected && !relabel) {
+            writeScaled(x, regularization, out);
+            outputGradients.set(judgeTrain(x).outputGradients);
+            affine.addMean(outputGradients, features, local.samples().rows, n, out);
+          } else {
+            draw(n, random, worker, relabel);
+            affine.writeCrossEntropy(x, regularization, drawn, n, out);
+          }
+        },
+        local: {
+          ...local,
+          select(selection) {
+            isSelected = selection !== undefined;
+            sampler.select(selection);
+          },
+        },
+        smoothness: (worker) => dataSmoothness(local.samples(worker), { bias: true }) / 2 + regularization,
+        batchLoss: (x, random, worker) =>
+          createJudge(drawBatch(train, sampler, random, worker), nClasses)(x).loss + penaltyAt(x),
+        measure(x: Float64Array) {
+          const { loss, accuracy } = judgeTrain(x);
+          return { loss: loss + penaltyAt(x), accuracy, testAccuracy: judgeTest(x).accuracy };
         },
       },
-      smoothness: (worker) => dataSmoothness(local.samples(worker), { bias: true }) / 2 + regularization,
-      batchLoss: (x, random, worker) =>
-        createJudge(drawBatch(train, sampler, random, worker), nClasses)(x).loss + penaltyAt(x),
-      measure(x: Float64Array) {
-        const { loss, accuracy } = judgeTrain(x);
-        return { loss: loss + penaltyAt(x), accuracy, testAccuracy: judgeTest(x).accuracy };
-      },
-    });
+    );
   },
 });

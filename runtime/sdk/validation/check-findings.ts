@@ -16,6 +16,7 @@ const findings = v.pipe(
       message: text,
       hint: v.optional(text),
       param: v.optional(text),
+      otherArgument: v.optional(v.looseObject({ name: text, text })),
       addArgument: v.optional(v.looseObject({ name: text, text })),
     }),
   ),

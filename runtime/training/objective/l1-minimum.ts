@@ -14,28 +14,35 @@ const STEP_GROWTH = 1.05;
 export const softThreshold = (value: number, threshold: number): number =>
   Math.abs(value) <= threshold ? 0 : value - Math.sign(value) * threshold;
 
-/** The subgradient with the smallest norm, from the gradient of the smooth part. It is 0 exactly at a minimum. */
-export const smallestSubgradient = (x: Float64Array, gradient: Float64Array, l1: number): Float64Array =>
-  gradient.map((slope, i) => (x[i] === 0 ? softThreshold(slope, l1) : slope + l1 * Math.sign(x[i])));
+type L1Term = Pick<ProblemFacts, 'dimension' | 'l1' | 'nPenalized'>;
 
-export function findL1Minimum(
-  smooth: Objective,
-  { dimension, l1 = 0 }: Pick<ProblemFacts, 'dimension' | 'l1'>,
-): Minimum {
+/** The factor on the absolute value of one weight. */
+export const l1At = ({ l1 = 0, nPenalized }: L1Term, index: number): number =>
+  nPenalized === undefined || index < nPenalized ? l1 : 0;
+
+/** The subgradient with the smallest norm, from the gradient of the smooth part. It is 0 exactly at a minimum. */
+export const smallestSubgradient = (x: Float64Array, gradient: Float64Array, term: L1Term): Float64Array =>
+  gradient.map((slope, i) =>
+    x[i] === 0 ? softThreshold(slope, l1At(term, i)) : slope + l1At(term, i) * Math.sign(x[i]),
+  );
+
+export function findL1Minimum(smooth: Objective, term: L1Term): Minimum {
+  const { dimension, l1 = 0, nPenalized } = term;
   let current = probeAt(smooth, new Float64Array(dimension));
   const tolerance = ACCEPTED_ERROR * current.loss;
   // The bound holds for minimizers within the distance 1 + |x|.
-  const errorOf = ({ x, gradient }: Probe): number => norm(smallestSubgradient(x, gradient, l1)) * (1 + norm(x));
+  const errorOf = ({ x, gradient }: Probe): number => norm(smallestSubgradient(x, gradient, term)) * (1 + norm(x));
   let ahead = current;
   let rate = 1;
   let sinceRestart = 0;
   for (let k = 0; k < MAX_ITERATIONS; k++) {
     if (errorOf(current) <= tolerance) {
-      return { value: current.loss + l1 * current.x.reduce((sum, weight) => sum + Math.abs(weight), 0), tolerance };
+      const l1Norm = current.x.subarray(0, nPenalized).reduce((sum, weight) => sum + Math.abs(weight), 0);
+      return { value: current.loss + l1 * l1Norm, tolerance };
     }
     const next = probeAt(
       smooth,
-      ahead.x.map((weight, i) => softThreshold(weight - rate * ahead.gradient[i], rate * l1)),
+      ahead.x.map((weight, i) => softThreshold(weight - rate * ahead.gradient[i], rate * l1At(term, i))),
     );
     const step = difference(next.x, ahead.x);
     if (!(rate * dot(difference(next.gradient, ahead.gradient), step) <= dot(step, step))) {

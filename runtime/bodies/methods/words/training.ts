@@ -1,6 +1,6 @@
 /** Words for what a worker computes and knows: gradients, the loss, and its number. */
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
-import { softThreshold } from '../../../training/objective/l1-minimum.ts';
+import { l1At, softThreshold } from '../../../training/objective/l1-minimum.ts';
 import { createTensor, reshape, shapeText, type Tensor } from '../tensor.ts';
 import {
   type BatchArgument,
@@ -114,16 +114,16 @@ export const TRAINING_WORDS: readonly Word[] = [
   {
     name: 'prox',
     appliesProx: true,
-    doc: "The proximal operator of the problem's `l1` term: each component moves toward 0 by at most `lr * l1`. Without such a term, it returns `v`.",
+    doc: "The proximal operator of the problem's `l1` term: each penalized component moves toward 0 by at most `lr * l1`. Without such a term, it returns `v`.",
     params: [VECTOR_PARAM, { name: 'lr', takes: 'real', min: 0, doc: 'The step size.' }],
     gives: 'vector',
     in: ['optimizer'],
     start({ host }) {
       const out = createTensor();
-      const { l1 = 0 } = trainingOf(host).setting.facts;
+      const { facts } = trainingOf(host).setting;
       return ({ data, rows, columns }: Tensor, lr: number) => {
         const result = reshape(out, rows, columns);
-        for (let i = 0; i < data.length; i++) result[i] = softThreshold(data[i], lr * l1);
+        for (let i = 0; i < data.length; i++) result[i] = softThreshold(data[i], lr * l1At(facts, i));
         return out;
       };
     },

@@ -2,28 +2,20 @@
 
 import type { Finding } from '../../../api/issue.ts';
 import type { Dataset } from '../../../api/oracles.ts';
+import { FileError, type TableColumn } from '../../../base/index.ts';
+import { type Choice, MOST_CLASSES } from './choice.ts';
+import { chooseColumns, isBookkeeping, REMARKS } from './choose-columns.ts';
+import { createMissingTest } from './missing-words.ts';
+import { tableIn } from './table-in.ts';
 import {
-  cacheByFile,
-  FileError,
-  isErrorCell,
-  isMissing,
-  meaningOf,
-  readTable,
-  type TableColumn,
-  USUAL_LABELS,
-} from '../../../base/index.ts';
-
-export interface Choice {
-  /** Text of the table. */
-  readonly file: string;
-  /** Name of the column with the labels; chosen by `labelColumn` if empty. */
-  readonly label: string;
-  readonly standardized: boolean;
-  /** Name of the column with the clients. */
-  readonly client?: string;
-  /** How numeric labels are read; guessed if absent. */
-  readonly labels?: 'classes' | 'real';
-}
+  cellWarnings,
+  headerWarnings,
+  identifierWarnings,
+  LEFT_OUT,
+  tableWarnings,
+  textWarnings,
+  unlabelledWarnings,
+} from './warnings.ts';
 
 export interface Samples {
   readonly all: Dataset;
@@ -38,67 +30,58 @@ export interface Samples {
   readonly encodedRemarks?: string;
   /** Missing numbers, which have the mean of their column. */
   readonly nFilled: number;
-  /** A warning if another column could have the labels. */
-  readonly doubt?: Finding;
+  /** Whether every feature has the mean 0. */
+  readonly isCentered: boolean;
+  /** Sentences about skipped parts that hold no data. */
+  readonly remarks: readonly string[];
+  readonly warnings: readonly Finding[];
 }
 
-/** Up to this number of different words or integers, labels are classes. */
-const MOST_CLASSES = 20;
-
-/** Characters; reading a table needs about thirty times as many bytes. */
-const LARGEST = 64 * 2 ** 20;
+/** Entries of the feature matrix: 4 GiB. */
+const MAX_ENTRIES = 2 ** 29;
 
 /** Recent results, because the editor requests the same table after each key press, and every run does too. */
-const recent: (Choice & { readonly samples: Samples })[] = [];
+const recent: { readonly file: string; readonly key: string; readonly samples: Samples }[] = [];
 
 /** @throws FileError */
-export function samplesIn({ file, label, standardized, client, labels }: Choice): Samples {
-  const known = recent.find(
-    (one) =>
-      one.file === file &&
-      one.label === label &&
-      one.standardized === standardized &&
-      one.client === client &&
-      one.labels === labels,
-  );
+export function samplesIn(choice: Choice): Samples {
+  const { file, label, standardized, client, labels, features, omit, header, missing, categorical } = choice;
+  const key = JSON.stringify([label, standardized, client, labels, features, omit, header, missing, categorical]);
+  const known = recent.find((one) => one.key === key && one.file === file);
   if (known) return known.samples;
-  const samples = read({ file, label, standardized, client, labels });
-  recent.unshift({ file, label, standardized, client, labels, samples });
+  const samples = read(choice);
+  recent.unshift({ file, key, samples });
   recent.length = Math.min(recent.length, 8);
   return samples;
 }
 
-const tableIn = cacheByFile((text) => {
-  if (text.length > LARGEST) {
-    const message = `expected a table of at most ${LARGEST / 2 ** 20} MiB, found ${Math.ceil(text.length / 2 ** 20)} MiB`;
-    throw new FileError(1, message, '`fromArrays` reads larger NumPy files');
-  }
-  return readTable(text);
-}, 2);
-
-function read({ file, label, standardized, client, labels }: Choice): Samples {
-  const table = tableIn(file);
-  const notes = [...table.notes];
-  const missing = (name: string): FileError => {
-    const names = table.columns.map((column) => `\`${column.name}\``).join(', ');
-    return new FileError(1, `there is no column \`${name}\``, `the columns are ${names}`);
-  };
-  const ofClients = client === undefined ? undefined : columnNamed(table.columns, client);
-  if (client !== undefined && !ofClients) throw missing(client);
-  // An index that pandas has read as a column and written again.
-  const columns = table.columns.filter((column) => column !== ofClients && !/^Unnamed: 0(\.\d+)?$/.test(column.header));
-  const { target, doubt } =
-    label === '' ? labelColumn(columns) : { target: columnNamed(columns, label), doubt: undefined };
-  if (!target) throw missing(label);
-  const { rows, ...labelled } = labelledRows(target, table.nRows, labels);
-  const nLost = table.nRows - rows.length;
-  const lost = nLost === 1 ? '1 row has' : `${nLost} rows have`;
-  if (nLost > 0) notes.push(`${lost} no \`${target.name}\` and cannot be used for training`);
+function read(choice: Choice): Samples {
+  const table = tableIn(choice);
+  const { target, clients, categories, indices, doubt, ...chosen } = chooseColumns(table, choice);
+  const form = categories.includes(target) ? 'classes' : choice.labels;
+  const { rows, ...labelled } = labelledRows(target, table.nRows, { ...choice, labels: form });
   if (rows.length === 0) throw new FileError(1, `expected rows with a value of \`${target.name}\`, found none`);
-  const inputs = columns.filter((column) => column !== target);
-  const writers = inputs.flatMap((column) => featuresOf(column, rows, standardized, notes));
+  const inputs: TableColumn[] = [];
+  const writers: FeatureWriter[] = [];
+  const ignored = new Map<TableColumn, number>();
+  for (const given of chosen.inputs) {
+    const column = categories.includes(given) ? asWords(given) : given;
+    const features = featuresOf(column, rows, choice.standardized);
+    if (features.count > MOST_CLASSES && !categories.includes(given)) {
+      ignored.set(column, features.count);
+      continue;
+    }
+    if ((writers.length + features.count) * rows.length > MAX_ENTRIES)
+      throw new FileError(1, `the features exceed 4 GiB with the column \`${column.header}\``, 'list it in `omit`');
+    inputs.push(column);
+    for (const writer of features.writers()) writers.push(writer);
+  }
   if (writers.length === 0)
-    throw new FileError(1, `expected a column other than \`${target.name}\`, found none to learn from`);
+    throw new FileError(
+      1,
+      `expected a column other than \`${target.name}\`, found none to learn from`,
+      textWarnings(ignored, choice)[0]?.message,
+    );
   let matrix: Float64Array | undefined;
   const all = {
     nSamples: rows.length,
@@ -109,74 +92,48 @@ function read({ file, label, standardized, client, labels }: Choice): Samples {
       matrix ??= matrixOf(writers, rows.length);
       return matrix;
     },
-    ...(ofClients && { clients: clientsOf(ofClients, rows) }),
+    ...(clients && { clients: clientsOf(clients, rows, choice) }),
   };
   const nFilled = inputs.reduce(
     (sum, { numbers }) => (numbers?.includes(undefined) ? sum + countMissing(numbers, rows) : sum),
     0,
   );
   const numeric = inputs.filter(({ numbers, header }) => numbers && !isBookkeeping(header)).map(({ header }) => header);
-  const encodedRemarks = inputs.find(
-    (column) => REMARKS.test(column.header) && !column.numbers && featuresOf(column, rows, false, []).length > 0,
-  )?.header;
-  return { all, notes, label: target.header, hasTextLabels: !target.numbers, numeric, encodedRemarks, nFilled, doubt };
-}
-
-/**
- * The column with a usual name for labels, or else the last. `class` and `y` can also be features, so they are only
- * taken where the other columns leave no doubt: as the first one, or if only weights or ids follow.
- */
-function labelColumn(columns: readonly TableColumn[]): { readonly target?: TableColumn; readonly doubt?: Finding } {
-  const last = columns.at(-1);
-  const meanings = columns.map(({ header }) => meaningOf(header));
-  const places = USUAL_LABELS.map((word) => meanings.findIndex((meaning) => meaning.word === word));
-  const at = places.find((place) => place >= 0);
-  const beforeRemarks = columns.findLast(({ header }) => !isBookkeeping(header));
-  if (at === undefined && last && beforeRemarks && REMARKS.test(last.header))
-    return {
-      target: last,
-      doubt: { ...doubtBetween(last, beforeRemarks), addArgument: labelArgument(beforeRemarks.header) },
-    };
-  if (!last || at === undefined || meanings.at(-1)?.role === 'labels') return { target: last };
-  const { word } = meanings[at];
-  const isClear =
-    (word !== 'class' && word !== 'y') || at === 0 || meanings.slice(at + 1).every(({ role }) => role === 'other');
-  if (isClear) return { target: columns[at] };
-  return { target: last, doubt: doubtBetween(last, columns[at]) };
-}
-
-const REMARKS = /^(?:remarks?|comments?|notes?|description|memo)$/i;
-
-const isBookkeeping = (header: string): boolean => REMARKS.test(header) || /^(?:id|index)$/i.test(header);
-
-export const labelArgument = (header: string): NonNullable<Finding['addArgument']> => ({
-  name: 'label',
-  text: JSON.stringify(header),
-});
-
-function doubtBetween(last: TableColumn, other: TableColumn): Finding {
+  const roles = [target, ...(clients ? [clients] : [])].filter((column) => !categories.includes(column));
+  const warnings = [
+    ...headerWarnings(table),
+    ...(doubt ? [doubt] : []),
+    ...identifierWarnings(inputs, choice),
+    ...tableWarnings(table),
+    ...cellWarnings([...inputs, ...roles], choice),
+    ...unlabelledWarnings(target, table.nRows - rows.length, choice),
+    ...textWarnings(ignored, choice),
+  ];
   return {
-    code: 'dataset/ambiguous',
-    severity: 'warning',
-    message: `the labels are taken from the last column, \`${last.header}\`, but could also be \`${other.header}\``,
-    hint: 'specify it with `label`',
-    param: 'file',
-    addArgument: labelArgument(last.header),
+    all,
+    notes: warnings.filter(({ code }) => code === LEFT_OUT).map(({ message }) => message),
+    label: target.header,
+    hasTextLabels: !target.numbers,
+    numeric,
+    encodedRemarks: inputs.find(({ header, numbers }) => REMARKS.test(header) && !numbers)?.header,
+    nFilled,
+    isCentered: choice.standardized && inputs.every(({ numbers }) => numbers),
+    remarks: [...table.remarks, ...indices.map(({ header }) => `the column \`${header}\` is skipped as an index`)],
+    warnings,
   };
 }
 
-const isEmpty = (cell: string): boolean => isMissing(cell) || isErrorCell(cell);
-
-const hasLabel = (column: TableColumn, row: number): boolean =>
-  column.numbers?.[row] !== undefined || !isEmpty(column.cells[row]);
-
-const columnNamed = (columns: readonly TableColumn[], name: string): TableColumn | undefined =>
-  columns.find((column) => column.name === name || column.header === name) ??
-  columns.find((column) => column.name.toLowerCase() === name.toLowerCase());
+/** `1` and `1.0` are the same category. */
+const asWords = ({ name, header, cells, numbers }: TableColumn): TableColumn => ({
+  name,
+  header,
+  cells: cells.map((cell, row) => String(numbers?.[row] ?? cell)),
+});
 
 /** A word in a column of numbers can be a class, but it is no real label. */
-function labelledRows(column: TableColumn, nRows: number, form: Choice['labels']) {
-  const filled = Array.from({ length: nRows }, (_, row) => row).filter((row) => hasLabel(column, row));
+function labelledRows(column: TableColumn, nRows: number, { labels: form, missing }: Choice) {
+  const isMissing = createMissingTest(column, missing);
+  const filled = Array.from({ length: nRows }, (_, row) => row).filter((row) => !isMissing(row));
   const { labels, nClasses } = labelsOf(column, filled, form);
   const isKnown = (_: number, index: number): boolean => !Number.isNaN(labels[index]);
   return { rows: filled.filter(isKnown), labels: labels.filter(isKnown), nClasses };
@@ -199,8 +156,9 @@ function labelsOf(column: TableColumn, rows: readonly number[], form: Choice['la
 }
 
 /** Clients are numbered in the order in which they first appear. */
-function clientsOf({ name, cells, numbers }: TableColumn, rows: readonly number[]): Int32Array {
-  const nMissing = rows.filter((row) => isEmpty(cells[row])).length;
+function clientsOf(column: TableColumn, rows: readonly number[], { missing }: Choice): Int32Array {
+  const { name, cells, numbers } = column;
+  const nMissing = rows.filter(createMissingTest(column, missing)).length;
   if (nMissing > 0) throw new FileError(1, `expected a client in every row, found ${nMissing} without a \`${name}\``);
   const places = new Map<string | number, number>();
   return Int32Array.from(rows, (row) => {
@@ -214,12 +172,18 @@ function clientsOf({ name, cells, numbers }: TableColumn, rows: readonly number[
 type FeatureWriter = (out: Float64Array) => void;
 type Numbers = NonNullable<TableColumn['numbers']>;
 
+/** Features that are copied together, so that each write fills a cache line of the matrix. */
+const BLOCK = 8;
+
 function matrixOf(writers: readonly FeatureWriter[], nSamples: number): Float64Array {
   const matrix = new Float64Array(nSamples * writers.length);
-  const feature = new Float64Array(nSamples);
-  for (const [j, write] of writers.entries()) {
-    write(feature);
-    for (let i = 0; i < nSamples; i++) matrix[i * writers.length + j] = feature[i];
+  const block = new Float64Array(nSamples * Math.min(BLOCK, writers.length));
+  for (let start = 0; start < writers.length; start += BLOCK) {
+    const width = Math.min(BLOCK, writers.length - start);
+    for (let j = 0; j < width; j++) writers[start + j](block.subarray(j * nSamples, (j + 1) * nSamples));
+    for (let i = 0; i < nSamples; i++) {
+      for (let j = 0; j < width; j++) matrix[i * writers.length + start + j] = block[j * nSamples + i];
+    }
   }
   return matrix;
 }
@@ -233,25 +197,30 @@ function writeNumbers(numbers: Numbers, rows: readonly number[], standardized: b
   for (const row of rows) mean += (numbers[row] ?? 0) / nKnown;
   for (let i = 0; i < out.length; i++) out[i] = numbers[rows[i]] ?? mean;
   if (!standardized) return;
+  // The mean of a constant column has a rounding error, which the division would scale to 1.
+  const first = numbers[rows.find((row) => numbers[row] !== undefined) ?? 0];
+  if (rows.every((row) => (numbers[row] ?? first) === first)) {
+    out.fill(0);
+    return;
+  }
   let variance = 0;
   for (let i = 0; i < out.length; i++) variance += (out[i] - mean) ** 2 / out.length;
   const deviation = Math.sqrt(variance);
   for (let i = 0; i < out.length; i++) out[i] = deviation > 0 ? (out[i] - mean) / deviation : 0;
 }
 
+/** The writers are made on request, because a column of names has as many words as rows. */
 function featuresOf(
   column: TableColumn,
   rows: readonly number[],
   standardized: boolean,
-  notes: string[],
-): FeatureWriter[] {
-  const { name, numbers } = column;
-  if (numbers) return [(out) => writeNumbers(numbers, rows, standardized, out)];
+): { readonly count: number; writers(): FeatureWriter[] } {
+  const { numbers } = column;
+  if (numbers) return { count: 1, writers: () => [(out) => writeNumbers(numbers, rows, standardized, out)] };
   const { cells } = column;
-  const words = [...new Set(rows.map((row) => cells[row]))].sort();
-  if (words.length > MOST_CLASSES) {
-    notes.push(`the column \`${name}\` has ${words.length} distinct text values and is ignored`);
-    return [];
-  }
-  return words.map((word) => (out) => out.set(rows.map((row) => (cells[row] === word ? 1 : 0))));
+  const words = new Set(rows.map((row) => cells[row]));
+  return {
+    count: words.size,
+    writers: () => [...words].sort().map((word) => (out) => out.set(rows.map((row) => (cells[row] === word ? 1 : 0)))),
+  };
 }

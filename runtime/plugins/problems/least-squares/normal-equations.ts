@@ -12,6 +12,8 @@ export const MOST_SOLVED = 100;
 
 /** Eigenvalues below this fraction of the largest one count as zero. */
 const NEGLIGIBLE = 1e-12;
+/** Features that fit a constant more closely than this contain one, up to rounding. */
+const MIN_UNEXPLAINED = 1e-9;
 
 export interface NormalEquations {
   readonly largest: number;
@@ -20,6 +22,8 @@ export interface NormalEquations {
   /** The shortest one if there are several. */
   readonly optimum: readonly number[];
   readonly loss: number;
+  /** The amount by which an intercept would lower `loss`. */
+  readonly interceptGain: number;
   /** Expected squared norm of the gradient of one sample at the optimum. */
   readonly residualNoise: number;
   /**
@@ -33,7 +37,7 @@ export interface NormalEquations {
 export const normalEquations = cacheBySamples(solve);
 
 /** Stores no data per sample, because there may be a million of them. */
-function solve(data: Dataset): NormalEquations {
+export function solve(data: Dataset): NormalEquations {
   const { nSamples, nFeatures: d, features, labels } = data;
   const row = new Float64Array(d);
   const label = new Float64Array(1);
@@ -50,14 +54,19 @@ function solve(data: Dataset): NormalEquations {
   const optimum = V.mmul(inverse).mmul(V.transpose()).mmul(g).to1DArray();
   let squaredResiduals = 0;
   let noise = 0;
+  let meanResidual = 0;
   for (let sample = 0; sample < nSamples; sample++) {
     read(sample);
     let fitted = 0;
     for (let i = 0; i < d; i++) fitted += row[i] * optimum[i];
     const residual = fitted - label[0];
+    meanResidual += residual / nSamples;
     squaredResiduals += residual * residual;
     noise += residual * residual * squaredLength(row);
   }
+  const means = Matrix.rowVector(Array.from(featureMeans(data))).mmul(V);
+  // The mean squared residual of fitting a column of ones: 0 if the features contain a constant.
+  const unexplained = 1 - means.mmul(inverse).dot(means);
   const curvatures = values.map((value, i) => (isZero[i] ? 0 : value));
   const byBatch = new Map<number, SamplingFacts>();
   let ofBatch: NormalEquations['samplingOf'] | undefined;
@@ -66,6 +75,7 @@ function solve(data: Dataset): NormalEquations {
     smallest: isZero.some(Boolean) ? 0 : Math.min(...values),
     optimum,
     loss: squaredResiduals / (2 * nSamples),
+    interceptGain: unexplained > MIN_UNEXPLAINED ? meanResidual ** 2 / (2 * unexplained) : 0,
     residualNoise: noise / nSamples,
     samplingOf(batch) {
       if (batch === 0) return { smoothness: largest, condition: 1 };
@@ -75,6 +85,12 @@ function solve(data: Dataset): NormalEquations {
       return facts;
     },
   };
+}
+
+export function featureMeans({ nSamples, nFeatures: d, features }: Dataset): Float64Array {
+  const sums = new Float64Array(d);
+  for (let i = 0; i < nSamples; i++) for (let j = 0; j < d; j++) sums[j] += features[i * d + j];
+  return sums.map((sum) => sum / nSamples);
 }
 
 function squaredLength(row: Float64Array): number {

@@ -1,6 +1,6 @@
 /** The L1 term of linear problems. It is a part of their metrics, and methods handle it by its proximal operator. */
 import type { Param } from '../../../api/descriptor.ts';
-import type { LocalData, Problem } from '../../../api/problem.ts';
+import type { LocalData, Problem, ProblemFacts } from '../../../api/problem.ts';
 import type { Metrics } from '../../../api/run.ts';
 
 export const L1_PARAM = {
@@ -17,12 +17,15 @@ interface SmoothProblem extends Problem {
   readonly measure: (x: Float64Array) => Metrics & { readonly loss: number };
 }
 
-export function withL1(l1: number, problem: SmoothProblem): Problem {
+export function withL1(
+  { l1 = 0, nPenalized }: Pick<ProblemFacts, 'l1' | 'nPenalized'>,
+  problem: SmoothProblem,
+): Problem {
   if (l1 === 0) return problem;
   const { local, measure } = problem;
   const penalized = <T extends { readonly loss: number }>(metrics: T, x: Float64Array): T => ({
     ...metrics,
-    loss: metrics.loss + l1 * x.reduce((sum, weight) => sum + Math.abs(weight), 0),
+    loss: metrics.loss + l1 * x.subarray(0, nPenalized).reduce((sum, weight) => sum + Math.abs(weight), 0),
   });
   return {
     ...problem,

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { readAnyTable, readLargeTable, readTable } from '../../../../runtime/base/files/read-table.ts';
+import { normalizedLines } from '../../../../runtime/base/files/table-layout.ts';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { samplesIn } from '../../../../runtime/plugins/datasets/from-csv/samples.ts';
 import { itLong } from '../../../size.ts';
@@ -74,7 +75,7 @@ describe('the fast path for large tables', () => {
       const table = ['a|t [us]|c|d', ...rows, ending, ...rows.slice(0, 3)].join('\r\n').replaceAll('|', delimiter);
       const text = delimiter === ';' ? table.replaceAll('.', ',') : table;
       assert.deepEqual(
-        outcome(() => readLargeTable(text)),
+        outcome(() => readLargeTable(normalizedLines(text))),
         outcome(() => readAnyTable(text)),
         ending,
       );

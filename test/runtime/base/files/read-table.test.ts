@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { readDataTable } from '../../../../runtime/base/files/data-table/read-data-table.ts';
 import { readTable, type Table } from '../../../../runtime/base/files/read-table.ts';
 
 const numbersIn = ({ columns }: Table) =>
@@ -59,6 +60,8 @@ describe('the reader of tables', () => {
       const table = readTable(text);
       assert.deepEqual(numbersIn(table), POINTS);
       assert.deepEqual(table.notes, []);
+      const data = readDataTable(text);
+      assert.deepEqual([numbersIn(data), data.notes, data.guess], [POINTS, [], undefined]);
     });
   }
 

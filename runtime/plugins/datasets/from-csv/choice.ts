@@ -1,0 +1,20 @@
+/** The arguments of `fromCsv` that decide which samples a table has. */
+import type { DataTableOptions } from '../../../base/index.ts';
+
+export interface Choice extends DataTableOptions {
+  /** Text of the table. */
+  readonly file: string;
+  /** Name of the column with the labels; guessed if empty. */
+  readonly label: string;
+  readonly standardized: boolean;
+  /** Name of the column with the clients. */
+  readonly client?: string;
+  /** How numeric labels are read; guessed if absent. */
+  readonly labels?: 'classes' | 'real';
+  readonly features?: readonly string[];
+  readonly omit?: readonly string[];
+  readonly categorical?: readonly string[];
+}
+
+/** Up to this number of different words or integers, the values of a column are classes. */
+export const MOST_CLASSES = 20;

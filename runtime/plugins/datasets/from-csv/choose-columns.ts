@@ -1,0 +1,96 @@
+/** Assigns the columns of a table to labels, clients and features. */
+import type { Finding } from '../../../api/issue.ts';
+import { type DataTable, FileError, meaningOf, type TableColumn, USUAL_LABELS } from '../../../base/index.ts';
+import type { Choice } from './choice.ts';
+
+export interface Columns {
+  readonly target: TableColumn;
+  readonly clients?: TableColumn;
+  readonly inputs: readonly TableColumn[];
+  /** The columns that `categorical` names. */
+  readonly categories: readonly TableColumn[];
+  /** Indices that pandas has read as columns and written again. */
+  readonly indices: readonly TableColumn[];
+  /** A warning if another column could have the labels. */
+  readonly doubt?: Finding;
+}
+
+/** @throws FileError */
+export function chooseColumns(
+  table: DataTable,
+  { label, client, features, omit = [], categorical = [] }: Choice,
+): Columns {
+  const named = (name: string): TableColumn[] => columnsNamed(table, name);
+  const clients = client === undefined ? undefined : named(client)[0];
+  const omitted = omit.flatMap(named);
+  const selected = features && [...new Set(features.flatMap(named))].filter((column) => !omitted.includes(column));
+  const free = table.columns.filter(
+    (column) => column !== clients && !omitted.includes(column) && !selected?.includes(column),
+  );
+  const indices = free.filter(({ header }) => /^Unnamed: 0(\.\d+)?$/.test(header));
+  const others = free.filter((column) => !indices.includes(column));
+  const { target, doubt } = label === '' ? labelColumn(others) : { target: named(label)[0], doubt: undefined };
+  if (!target)
+    throw new FileError(1, 'expected a column for the labels, found none', 'leave it out of `features` and `omit`');
+  if (target === clients || selected?.includes(target)) {
+    const argument = target === clients ? 'client' : 'features';
+    throw new FileError(1, `the label column \`${target.header}\` is also in \`${argument}\``, 'remove it there');
+  }
+  const inputs = selected ?? others.filter((column) => column !== target);
+  return { target, clients, inputs, categories: categorical.flatMap(named), indices, doubt };
+}
+
+/** At least one column. The name may lack the unit, or differ in case. @throws FileError */
+function columnsNamed({ columns }: DataTable, name: string): TableColumn[] {
+  const found = [
+    columns.filter((column) => column.header === name),
+    columns.filter((column) => column.name === name),
+    columns.filter((column) => [column.name, column.header].some((one) => one.toLowerCase() === name.toLowerCase())),
+  ].find((matches) => matches.length > 0);
+  if (found) return found;
+  const names = columns.map(({ header }) => `\`${header}\``).join(', ');
+  throw new FileError(1, `there is no column \`${name}\``, `the columns are ${names}`);
+}
+
+/**
+ * The column with a usual name for labels, or else the last. `class` and `y` can also be features, so they are only
+ * taken where the other columns leave no doubt: as the first one, or if only weights or ids follow.
+ */
+function labelColumn(columns: readonly TableColumn[]): { readonly target?: TableColumn; readonly doubt?: Finding } {
+  const last = columns.at(-1);
+  const meanings = columns.map(({ header }) => meaningOf(header));
+  const places = USUAL_LABELS.map((word) => meanings.findIndex((meaning) => meaning.word === word));
+  const at = places.find((place) => place >= 0);
+  const beforeRemarks = columns.findLast(({ header }) => !isBookkeeping(header));
+  if (at === undefined && last && beforeRemarks && REMARKS.test(last.header))
+    return {
+      target: last,
+      doubt: { ...doubtBetween(last, beforeRemarks), addArgument: labelArgument(beforeRemarks.header) },
+    };
+  if (!last || at === undefined || meanings.at(-1)?.role === 'labels') return { target: last };
+  const { word } = meanings[at];
+  const isClear =
+    (word !== 'class' && word !== 'y') || at === 0 || meanings.slice(at + 1).every(({ role }) => role === 'other');
+  if (isClear) return { target: columns[at] };
+  return { target: last, doubt: doubtBetween(last, columns[at]) };
+}
+
+export const REMARKS = /^(?:remarks?|comments?|notes?|description|memo)$/i;
+
+export const isBookkeeping = (header: string): boolean => REMARKS.test(header) || /^(?:id|index)$/i.test(header);
+
+export const labelArgument = (header: string): NonNullable<Finding['addArgument']> => ({
+  name: 'label',
+  text: JSON.stringify(header),
+});
+
+function doubtBetween(last: TableColumn, other: TableColumn): Finding {
+  return {
+    code: 'dataset/ambiguous',
+    severity: 'warning',
+    message: `the labels are taken from the last column, \`${last.header}\`, but could also be \`${other.header}\``,
+    hint: 'specify it with `label`',
+    param: 'file',
+    addArgument: labelArgument(last.header),
+  };
+}
