@@ -57,7 +57,9 @@ describe('the data of a training', () => {
       for (const args of ['omit: |', 'omit: [|]', 'features: ["|"]', 'categorical: ["he|', 'label: "k|"'])
         assert.deepEqual(await offered(args), ['"Id"', '"height (m)"', '"kind"'], args);
       assert.deepEqual(await offered('omit: ["Id", "|"]'), ['"height (m)"', '"kind"']);
-      assert.deepEqual(await offered('omit: ["|"], header: false'), ['"0"', '"1"', '"2"']);
+      files.readFile = async () => '2020,2021\n1,5\n2,1\n';
+      assert.deepEqual(await offered('omit: ["|"]'), ['"0"', '"1"']);
+      assert.deepEqual(await offered('omit: ["|"], header: true'), ['"2020"', '"2021"']);
     } finally {
       files.readFile = readFile;
     }
