@@ -1,12 +1,14 @@
 /**
- * One result, many views. For a small experiment of each kind, uses every control of the results panel, in VS Code and
- * in the playground. After each there is no error, every plot is drawn, an opened point equals its row, and the saved
- * CSV of a chart equals its table.
+ * One result, many views. For a small experiment of each kind, uses every control of the results panel, in a plain
+ * page. After each there is no error, every plot is drawn, an opened point equals its row, and the saved CSV of a chart
+ * equals its table. VS Code and the playground answer each kind of request once, and all of them in an exhaustive run.
  */
 import assert from 'node:assert/strict';
+import { IS_EXHAUSTIVE } from '../size.ts';
 import { TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { takePageErrors } from './harness/page-errors.ts';
-import { HOSTS, type HostName, itIn, runsIn } from './harness/panel-hosts.ts';
+import { HOSTS, itIn } from './harness/panel-hosts.ts';
+import { openPlainPanel } from './harness/plain-panel.ts';
 import { until } from './harness/until.ts';
 import {
   checkPoint,
@@ -27,8 +29,6 @@ interface Kind {
   readonly nCharts: number;
   /** The formats for NCCL that *Save* offers. */
   readonly ncclFormats?: readonly string[];
-  /** Each kind of experiment can run in both programs. Its further charts run in one. */
-  readonly only?: HostName;
 }
 
 const SWEEP: Kind = {
@@ -56,7 +56,6 @@ const KINDS: readonly Kind[] = [
   },
   {
     name: 'seeds',
-    only: 'playground',
     lines: [
       'train quadratic(4, 1, noise: 1, start: random) with momentum(lr: lr, momentum: mu) for 20 steps',
       'vary lr = [0.02, 0.05, 0.1]',
@@ -71,7 +70,6 @@ const KINDS: readonly Kind[] = [
   },
   {
     name: 'particles',
-    only: 'playground',
     lines: [
       'train quadratic(4, 1, noise: 2, start: random) with gossipSgd(lr: lr) on ring(8, bandwidth: 1 GB/s) for 10 steps',
       'vary lr = [0.05, 0.2]',
@@ -95,7 +93,6 @@ const KINDS: readonly Kind[] = [
   },
   {
     name: 'single',
-    only: 'panel',
     lines: [
       'pretrain llama3_8b with parallel(tensor: 2, pipeline: 2, zero: 1, batch: 8) on h100(nodes: 1) for 1e12 tokens',
     ],
@@ -104,7 +101,6 @@ const KINDS: readonly Kind[] = [
   },
   {
     name: 'plans',
-    only: 'playground',
     lines: [
       'pretrain llama3_8b with parallel(tensor: tp, zero: 1, batch: 32) on h100(nodes: 2) for 1e12 tokens',
       'vary tp = [2, 4]',
@@ -128,9 +124,11 @@ const KINDS: readonly Kind[] = [
 const textOf = ({ name, lines }: Kind): string =>
   `experiment ${name} {\n${lines.map((line) => `  ${line}\n`).join('')}}\n`;
 
-for (const [where, start] of HOSTS) {
+for (const [where, start] of [['page', openPlainPanel], ...HOSTS] as const) {
   describe(`every control of the ${where}`, () => {
     let host: PanelHost;
+    const usesAllControls = where === 'page' || IS_EXHAUSTIVE;
+    const itOnContent = usesAllControls ? it : () => {};
     const shoot = (name: string) =>
       TAKES_SHOTS && host.page.screenshot({ path: `out/shots/controls-${where}-${name}.png` });
     const charts = () => host.panel.locator('.charts .chart');
@@ -150,7 +148,7 @@ for (const [where, start] of HOSTS) {
       await host.panel.locator('.figures tbody button').first().waitFor();
     }
 
-    for (const kind of KINDS.filter(({ only }, k) => (only ? only === where : runsIn(where, k)))) {
+    for (const kind of usesAllControls ? KINDS : [SWEEP]) {
       it(`keeps all views of \`${kind.name}\` equal`, async () => {
         await run(kind);
         for (const fold of await host.panel.locator('.fold > summary:visible').all()) {
@@ -162,8 +160,13 @@ for (const [where, start] of HOSTS) {
         const formats = await host.listOf(host.panel.locator('header .action', { hasText: 'Save' }));
         assert.ok(formats.includes('pdf'));
         assert.deepEqual(formats.filter((name) => name.startsWith('nccl')).sort(), kind.ncclFormats ?? []);
-        await useTable(host, kind.value);
-        for (const chart of await charts().all()) await useChart(host, chart, kind.value);
+        if (usesAllControls) {
+          await useTable(host, kind.value);
+          for (const chart of await charts().all()) await useChart(host, chart, kind.value);
+        } else {
+          await host.panel.locator('.figures tbody button').last().click();
+          await checkPoint(host, 'a click on a row', kind.value);
+        }
 
         // A single plan has no axes to choose from.
         if (kind.name === 'single') return;
@@ -180,7 +183,7 @@ for (const [where, start] of HOSTS) {
       });
     }
 
-    itIn(where, 0)('shows a tuned comparison as a grid and a table, and offers a logarithmic axis', async () => {
+    itOnContent('shows a tuned comparison as a grid and a table, and offers a logarithmic axis', async () => {
       const lines = [
         'train quadratic([c]) with method for 20 steps',
         'vary c = [1, 2]',
@@ -207,7 +210,7 @@ for (const [where, start] of HOSTS) {
       await host.hasLine(/yScale:\slog/);
     });
 
-    itIn(where, 1)('draws one colour bar for a grid of heatmaps', async () => {
+    itOnContent('draws one colour bar for a grid of heatmaps', async () => {
       const lines = [
         'train quadratic([c]) with momentum(lr, mu) for 5 steps',
         'vary c = [1, 2]',
@@ -222,6 +225,17 @@ for (const [where, start] of HOSTS) {
       assert.equal(await charts().locator('.colour-bar canvas').count(), 1);
       assert.equal(await charts().locator('.colour', { hasText: 'loss' }).count(), 1);
     });
+
+    it('notices an error in the page of the panel', async () => {
+      await host.panel.locator('main').evaluate((main) => {
+        main.addEventListener('provoke', () => main.append(document.querySelector('no-such-element')!.id));
+        main.dispatchEvent(new Event('provoke'));
+      });
+      assert.match(await until('the error is reported', () => takePageErrors()[0]), /^TypeError/);
+    });
+
+    // The plain page shows only finished runs.
+    if (where === 'page') return;
 
     itIn(where, 1)('keeps all views equal during a run, and after it was cancelled', async () => {
       const endless = (name: string, ...lines: string[]) => host.run(textOf({ ...SWEEP, name, lines }));
@@ -249,23 +263,15 @@ for (const [where, start] of HOSTS) {
       await useChart(host, charts().first(), 'loss');
     });
 
-    it('notices an error in the page of the panel', async () => {
-      await run(SWEEP);
-      await host.panel.locator('main').evaluate((main) => {
-        main.addEventListener('provoke', () => main.append(document.querySelector('no-such-element')!.id));
-        main.dispatchEvent(new Event('provoke'));
-      });
-      assert.match(await until('the error is reported', () => takePageErrors()[0]), /^TypeError/);
-    });
-
     itIn(where, 0)(
       'lets an open point follow the next run, and saves the earlier run with the chart on request',
       async () => {
-        await run(SWEEP);
+        const again = { ...SWEEP, name: 'again' };
+        await run(again);
         await host.panel.locator('.figures tbody button').first().click();
         const place = await checkPoint(host, 'a click on a row', 'time');
         const before = await tableOf(charts().first());
-        await host.run(textOf(SWEEP).replace('16 GB/s', '8 GB/s'));
+        await host.run(textOf(again).replace('16 GB/s', '8 GB/s'));
         await host.panel.locator('.legend-item', { hasText: 'earlier run' }).waitFor();
         await host.panel.locator('.badge[data-state=done]').waitFor();
         assert.equal(await checkPoint(host, 'another run', 'time'), place);
@@ -286,7 +292,7 @@ for (const [where, start] of HOSTS) {
           '>earlier run</text>',
         ]);
         await shoot('earlier');
-        await host.run(textOf(SWEEP).replace('256 KiB', '1 MiB'));
+        await host.run(textOf(again).replace('256 KiB', '1 MiB'));
         await host.panel.locator('.point').waitFor({ state: 'hidden' });
       },
     );

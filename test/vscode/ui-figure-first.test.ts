@@ -1,15 +1,23 @@
-/** In a small window, the results panel shows its first plot without scrolling, and folds the details. */
+/** In a small window, the results panel offers more seeds, and keeps what the user has opened while it is hidden. */
+
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { FrameLocator } from 'playwright-core';
 import { IN_SMALL_WINDOW } from './harness/plain-panel.ts';
+import { readPlots } from './harness/read-panel.ts';
 import { beginScenario, type Scenario } from './harness/scenario.ts';
 
 const SEARCH = `experiment tuned {
   train quadratic([1, 4]) with sgd(lr) for 10 steps
   search lr = [0.05, 0.1, 0.3]
   minimize loss
+}`;
+
+const SIZES = `experiment sizes {
+  allreduce size on ring(4, bandwidth: 1 GB/s) using ring
+  vary size = 1 MB .. 16 MB by *2
+  chart line(x: size, y: time)
 }`;
 
 const ONE_SEED = `experiment lucky {
@@ -25,9 +33,7 @@ describe('the results in a window of 1100 x 720', () => {
   const reaches = (state: string) => panel.locator(`.badge[data-state=${state}]`).waitFor();
 
   before(async () => {
-    // Other settings load a new window, without the views that earlier scenarios have opened.
-    const settings = { 'workbench.colorTheme': 'Light Modern' };
-    scenario = await beginScenario({ settings, width: 1100, height: 720 });
+    scenario = await beginScenario({ width: 1100, height: 720 });
     writeFileSync(path.join(scenario.workspace.folder, 'tuned.syncline'), SEARCH);
     writeFileSync(path.join(scenario.workspace.folder, 'lucky.syncline'), ONE_SEED);
     panel = scenario.page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
@@ -80,5 +86,38 @@ describe('the results in a window of 1100 x 720', () => {
     await workbench.focusTab('results');
     await note.waitFor();
     assert.equal(await panel.locator('.fold[open]').count(), 1);
+  });
+
+  it('keep the earlier run, the zoom and the explanation of a point while the network is shown', async () => {
+    const { page, workbench, workspace } = scenario;
+    writeFileSync(path.join(workspace.folder, 'sizes.syncline'), SIZES);
+    await workbench.command('View: Close All Editors');
+    await workbench.openFile('sizes.syncline');
+    await page.locator('.codelens-decoration a', { hasText: /Run/ }).first().click();
+    await reaches('done');
+    await workbench.putCursorBehind('ring(', { line: 'allreduce' });
+    await page.keyboard.type('1');
+    await page.keyboard.press('F5');
+    const earlier = panel.locator('.legend-item', { hasText: 'earlier run' });
+    await earlier.waitFor();
+    await reaches('done');
+    const plot = panel.locator('.charts .plot canvas').first();
+    await plot.dispatchEvent('wheel', { ctrlKey: true, deltaY: -100, clientX: 200, clientY: 400 });
+    const unzoom = panel.locator('.charts .tool[title="Show the whole chart"]');
+    await unzoom.waitFor();
+    await panel.locator('.figures tbody button').first().click();
+    await panel.locator('.explanation-text').first().waitFor();
+    const shown = () => Promise.all([panel.locator('.point').innerText(), plot.evaluateAll(readPlots)]);
+    const before = await shown();
+
+    await workbench.focusTab('sizes.syncline');
+    await workbench.command('Syncline: Show Network');
+    await panel.getByText('14 ranks, 14 cables').waitFor();
+    await workbench.focusTab('sizes results');
+    await earlier.waitFor();
+    assert.ok(await unzoom.isVisible());
+    assert.deepEqual(await shown(), before);
+    await workbench.shoot('after-another-tab');
+    await workbench.command('File: Save All');
   });
 });

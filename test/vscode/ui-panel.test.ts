@@ -29,6 +29,16 @@ const MANY_WARNINGS = `experiment warned {
   maximize testAccuracy
 }`;
 
+/** What the first run of a template says, by the selector of each text. */
+const TEXTS_OF_TEMPLATES: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
+  'plan-training': { '.lead': /^Fits: /, '.chart h2': /Pipeline of 4 ranks: a bubble of/, '.legend-item': /idle/ },
+  'search-settings': { '.lead': /^Best: loss = .* at rate = /, '.chart h2': /loss over rate/ },
+  'own-method': {
+    '.lead': /reaches a loss of 0.7 in the fewest steps, after \d+ steps/,
+    '.legend-item': /target 0\.7/,
+  },
+};
+
 describe('every kind of chart', () => {
   let panel: Page;
 
@@ -143,6 +153,8 @@ describe('the results in a small panel', () => {
       await host.shoot(`figure-first-${path.parse(file).name}`);
       assert.ok(overflow <= 0, `the plot ends ${overflow} px below the window`);
       assert.ok((await panel.locator('.status').boundingBox())!.height < 30, 'the status has one line');
+      for (const [selector, hasText] of Object.entries(TEXTS_OF_TEMPLATES[path.parse(file).name] ?? {}))
+        await panel.locator(selector, { hasText }).first().waitFor();
     });
   }
 

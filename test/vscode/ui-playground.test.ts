@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { comesUp } from './harness/drive-workbench.ts';
+import { comesUp, TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { endlessSweep } from './harness/endless-sweep.ts';
 import { openPlayground, writeInPlayground } from './harness/playground.ts';
 import { until } from './harness/until.ts';
@@ -18,7 +18,7 @@ describe('the playground', () => {
     if (this.currentTest?.state === 'failed') await shoot('failure');
   });
 
-  const shoot = (name: string) => page.screenshot({ path: `out/shots/playground-${name}.png` });
+  const shoot = (name: string) => TAKES_SHOTS && page.screenshot({ path: `out/shots/playground-${name}.png` });
   const results = () => page.frameLocator('iframe[title=Results]');
   const write = (text: string) => writeInPlayground(page, text);
 
@@ -53,7 +53,7 @@ experiment overlapped {
     const timeline = panel.getByRole('application', { name: /First steps/ });
     await timeline.click({ position: { x: 180, y: 9 } });
     await own.locator('.cm-activeLine', { hasText: 'gradientAt' }).waitFor();
-    await own.screenshot({ path: 'out/shots/playground-training-timeline.png' });
+    if (TAKES_SHOTS) await own.screenshot({ path: 'out/shots/playground-training-timeline.png' });
     await panel.getByLabel('Steps of the timeline').selectOption({ index: 1 });
     await panel.getByRole('application', { name: /Slowest step/ }).waitFor();
     const download = own.waitForEvent('download');

@@ -1,5 +1,6 @@
 /** A new user in a small window: makes a first chart, tries twelve variants, and finds the best one in the table of runs. */
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
@@ -95,6 +96,15 @@ describe('the table of runs', () => {
     return id;
   }
 
+  /** Stores a run in the same project, for a fraction of the processor time. */
+  function runInTerminal(text: string): void {
+    writeFileSync(path.join(store.root, FILE), text);
+    const args = [path.resolve('out/minified/cli.cjs'), 'run', FILE, '--jobs', '1'];
+    const { status, stderr } = spawnSync(process.execPath, args, { cwd: store.root, encoding: 'utf8' });
+    // The claim fails for some variants.
+    assert.ok(status === 0 || status === 1, stderr);
+  }
+
   /** `saved` match the state of the workbench once that has been stored. */
   async function reload(...saved: RegExp[]): Promise<void> {
     await until('the workbench has stored its state', async (nTries) => {
@@ -146,11 +156,13 @@ describe('the table of runs', () => {
   });
 
   it('says which of twelve variants wins', async () => {
-    writeFileSync(path.join(store.root, FILE), tune('sgd(1)'));
+    const texts = VARIANTS.map(({ name, lr, batch }) => tune(`${name}(lr: ${lr})`, batch));
+    const losses = texts.slice(0, -1).map((text) => {
+      runInTerminal(text);
+      return store.list()[0].metric!.best;
+    });
     await workbench.openFile(FILE);
-    const losses: number[] = [];
-    for (const { name, lr, batch } of VARIANTS)
-      losses.push(store.find(await run(tune(`${name}(lr: ${lr})`, batch)))!.metric!.best);
+    losses.push(store.find(await run(texts.at(-1)!))!.metric!.best);
     await workbench.command('Syncline: Show Table of Runs');
     await findTable();
     await hasRows(12);

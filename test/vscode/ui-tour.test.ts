@@ -62,18 +62,6 @@ describe('tasks of new users', () => {
   const lens = (text: string | RegExp) => page.locator('.codelens-decoration a', { hasText: text }).first();
   const answer = (text: RegExp) => panel.locator('.lead', { hasText: text });
   const chart = (title: string) => panel.locator('.chart h2', { hasText: title });
-  /** Begins in an empty window, and runs the first experiment of the template, which has this text. */
-  async function runTemplate(title: string, text: string): Promise<void> {
-    await workbench.command('View: Close All Editors');
-    await person.command('new exp', 'Syncline: New Experiment');
-    // In a small window, the last rows of the list exist only after a filter.
-    await page.locator('.quick-input-title', { hasText: 'New Experiment' }).waitFor();
-    await box().fill(title);
-    await person.choose(title);
-    await line(text).waitFor();
-    await lens(/Run/).click();
-    await done();
-  }
   async function emptyFile(name: string): Promise<void> {
     writeFileSync(path.join(folder, name), '');
     await workbench.openFile(name);
@@ -156,13 +144,6 @@ describe('tasks of new users', () => {
     await panel.locator('.figures th', { hasText: 'days' }).first().waitFor();
   });
 
-  it('sees the bubble of a pipeline', async () => {
-    await runTemplate('Plan a training', 'experiment plan');
-    await answer(/^Fits: /).waitFor();
-    await chart('Pipeline of 4 ranks: a bubble of').waitFor();
-    await panel.locator('.legend-item', { hasText: 'idle' }).waitFor();
-  });
-
   it('finds the best of several plans', async () => {
     await workbench.command('View: Close All Editors');
     await person.command('plan a tr', 'Syncline: Plan a Training');
@@ -181,18 +162,6 @@ describe('tasks of new users', () => {
     await person.press('F5');
     await answer(/ is best: .* days.* needs /).waitFor();
     await chart('Cost versus training time').waitFor();
-  });
-
-  it('searches for the best settings', async () => {
-    await runTemplate('Search for the best settings', 'experiment best');
-    await answer(/^Best: loss = .* at rate = /).waitFor();
-    await chart('loss over rate').waitFor();
-  });
-
-  it('writes a method, and sees who arrives first', async () => {
-    await runTemplate('My own method', 'optimizer mine');
-    await answer(/reaches a loss of 0.7 in the fewest steps, after \d+ steps/).waitFor();
-    await panel.locator('.legend-item', { hasText: 'target 0.7' }).waitFor();
   });
 
   it('trains over a network until a loss', async () => {

@@ -8,6 +8,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { HANG_LIMIT } from '../../hang-limit.ts';
+import { TAKES_SHOTS } from './drive-workbench.ts';
 import { until } from './until.ts';
 
 const TOOLS = path.resolve('tools/node_modules');
@@ -77,6 +78,21 @@ const QUIET = {
   'syncline.liveRuns.seconds': HANG_LIMIT / 1000,
 };
 
+/** Parts of the workbench that no test uses, but that are updated after each key. Screenshots keep them. */
+const UNSEEN = {
+  'breadcrumbs.enabled': false,
+  'editor.stickyScroll.enabled': false,
+  'editor.occurrencesHighlight': 'off',
+  'editor.selectionHighlight': false,
+  'editor.matchBrackets': 'never',
+  'editor.colorDecorators': false,
+  'editor.inlineSuggest.enabled': false,
+  'editor.guides.indentation': false,
+  'workbench.layoutControl.enabled': false,
+  'workbench.navigationControl.enabled': false,
+  'workbench.localHistory.enabled': false,
+};
+
 export async function startCodeServer({
   env,
   settings,
@@ -92,7 +108,10 @@ export async function startCodeServer({
   const home = mkdtempSync(path.join(tmpdir(), 'syncline-code-server-'));
   mkdirSync(path.join(home, 'data/User'), { recursive: true });
   const configure = (own: Readonly<Record<string, unknown>> = {}) =>
-    writeFileSync(path.join(home, 'data/User/settings.json'), JSON.stringify({ ...QUIET, ...own }));
+    writeFileSync(
+      path.join(home, 'data/User/settings.json'),
+      JSON.stringify({ ...QUIET, ...(!TAKES_SHOTS && UNSEEN), ...own }),
+    );
   configure(settings);
   writeFileSync(path.join(home, 'config.yaml'), '');
   const extensionsFolder = vsix ? INSTALLED : path.join(home, 'ext');
@@ -106,7 +125,7 @@ export async function startCodeServer({
   ];
   // Without a gallery, because code-server would search for extensions on the internet.
   const own = { NODE_OPTIONS: '', EXTENSIONS_GALLERY: '{}', HOME: home, XDG_DATA_HOME: home, XDG_CONFIG_HOME: home };
-  const childEnv = { ...process.env, ...env, ...own };
+  const childEnv = { ...process.env, NODE_COMPILE_CACHE: path.resolve('out/compiled-vscode'), ...env, ...own };
   if (vsix && !isInstalled) {
     rmSync(INSTALLED, { recursive: true, force: true });
     execFileSync(node, [entry, ...places, '--install-extension', vsix], { env: childEnv, stdio: 'pipe' });

@@ -43,9 +43,11 @@ export function createWorkbench(page: Page): Workbench {
     });
     await until(`the cursor is behind ${text}`, async (nTries) => {
       if (nTries > 0) await focusEditorWith(page, text, line);
+      const keys = [...Array(place.line - 1).fill('ArrowDown'), ...Array(place.column - 1).fill('ArrowRight')];
       await page.keyboard.press('Control+Home');
-      for (let i = 1; i < place.line; i++) await page.keyboard.press('ArrowDown');
-      for (let i = 1; i < place.column; i++) await page.keyboard.press('ArrowRight');
+      // All at once, so that the window does not draw a frame for each key.
+      await Promise.all(keys.map((key) => page.keyboard.down(key)));
+      for (const key of new Set(keys)) await page.keyboard.up(key);
       return succeeds(status.waitFor({ state: 'attached', ...soon(nTries) }));
     });
   }

@@ -4,12 +4,12 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import * as path from 'node:path';
-import type { Browser, Page } from 'playwright-core';
+import type { BrowserContext, Page } from 'playwright-core';
 import { HANG_LIMIT } from '../../hang-limit.ts';
 import { type CodeServer, startCodeServer } from './code-server.ts';
 import { createWorkbench, TAKES_SHOTS, type Workbench } from './drive-workbench.ts';
 import './fail-on-page-errors.ts';
-import { openPage, startBrowser, workbenchUrl } from './workbench.ts';
+import { openPage, startCachingBrowser, workbenchUrl } from './workbench.ts';
 import { createWorkspace, type Workspace } from './workspace.ts';
 
 export interface Scenario {
@@ -34,7 +34,7 @@ export interface ScenarioOptions {
 
 const workspaces: Workspace[] = [];
 let server: CodeServer | undefined;
-let browser: Browser | undefined;
+let browser: BrowserContext | undefined;
 let page: Page | undefined;
 let loaded: string | undefined;
 
@@ -49,7 +49,7 @@ export async function beginScenario(options: ScenarioOptions = {}): Promise<Scen
     mkdirSync('out/shots', { recursive: true });
     server = await startCodeServer({ vsix: path.resolve('dist/syncline.vsix'), asksForTrust: true });
   }
-  browser ??= await startBrowser();
+  browser ??= await startCachingBrowser();
   page ??= await openPage(browser, { width, height, isSeen: TAKES_SHOTS });
   await page.setViewportSize({ width, height });
   page.setDefaultTimeout(HANG_LIMIT);

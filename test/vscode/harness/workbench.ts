@@ -1,7 +1,7 @@
 /** The browser that shows the workbench, and the address under which a code-server opens a folder or runs a suite. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
 import type { CodeServer } from './code-server.ts';
 import { watchErrors } from './page-errors.ts';
 
@@ -25,13 +25,19 @@ function browserPath(): string {
   return file;
 }
 
-export function startBrowser(): Promise<Browser> {
-  return chromium.launch({
-    executablePath: process.env.CHROMIUM ?? browserPath(),
-    headless: true,
-    args: ['--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', LOCAL_ONLY],
-  });
-}
+/** Most code of a test runs briefly, so the top tier of V8's compilers and its helper threads cost more than they save. */
+const V8_FLAGS = '--js-flags=--no-turbofan --no-flush-bytecode --single-threaded-gc --min-semi-space-size=32';
+
+const launchOptions = () => ({
+  executablePath: process.env.CHROMIUM ?? browserPath(),
+  headless: true,
+  args: ['--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', LOCAL_ONLY, V8_FLAGS],
+});
+
+export const startBrowser = (): Promise<Browser> => chromium.launch(launchOptions());
+
+/** A browser with a temporary profile, which keeps the downloaded and compiled scripts of the workbench for its next load. */
+export const startCachingBrowser = (): Promise<BrowserContext> => chromium.launchPersistentContext('', launchOptions());
 
 export interface PageOptions {
   /** In CSS pixels. */
@@ -46,8 +52,12 @@ export interface PageOptions {
  * painting takes more processor time than most tests. So a page that nobody sees is transparent: the browser lays out
  * its elements, but does not paint them. Drawings on a canvas are the same.
  */
-export async function openPage(browser: Browser, { width, height, isSeen }: PageOptions): Promise<Page> {
-  const page = watchErrors(await browser.newPage({ viewport: { width, height } }));
+export async function openPage(
+  browser: Browser | BrowserContext,
+  { width, height, isSeen }: PageOptions,
+): Promise<Page> {
+  const page = watchErrors(await browser.newPage());
+  await page.setViewportSize({ width, height });
   await page.addInitScript((seen) => {
     if (window !== window.top) return;
     const style = new CSSStyleSheet();
