@@ -1,7 +1,8 @@
 /** A new user in a small window: makes a first chart, tries twelve variants, and finds the best one in the table of runs. */
+
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
@@ -9,6 +10,7 @@ import { TAKES_SHOTS, type Workbench } from './harness/drive-workbench.ts';
 import { beginScenario } from './harness/scenario.ts';
 import { storedState } from './harness/stored-state.ts';
 import { until } from './harness/until.ts';
+import { createWorkspace } from './harness/workspace.ts';
 
 const FILE = 'tune.syncline';
 const tune = (optimizer: string, batch = 16, steps = '60'): string => `experiment tune {
@@ -96,13 +98,22 @@ describe('the table of runs', () => {
     return id;
   }
 
-  /** Stores a run in the same project, for a fraction of the processor time. */
-  function runInTerminal(text: string): void {
-    writeFileSync(path.join(store.root, FILE), text);
-    const args = [path.resolve('out/minified/cli.cjs'), 'run', FILE, '--jobs', '1'];
-    const { status, stderr } = spawnSync(process.execPath, args, { cwd: store.root, encoding: 'utf8' });
-    // The claim fails for some variants.
-    assert.ok(status === 0 || status === 1, stderr);
+  /** Runs the texts in another folder, where no window follows them, and copies the project. Returns their losses. */
+  function addFinishedRuns(texts: readonly string[]): number[] {
+    const { folder, remove } = createWorkspace();
+    const call = (...args: string[]) =>
+      spawnSync(process.execPath, [path.resolve('out/minified/cli.cjs'), ...args], { cwd: folder, encoding: 'utf8' });
+    call('runs', 'init');
+    const losses = texts.map((text) => {
+      writeFileSync(path.join(folder, FILE), text);
+      const { status, stderr } = call('run', FILE, '--jobs', '1');
+      // The claim fails for some variants.
+      assert.ok(status === 0 || status === 1, stderr);
+      return openProjectStore(folder).list()[0].metric!.best;
+    });
+    cpSync(folder, store.root, { recursive: true });
+    remove();
+    return losses;
   }
 
   /** `saved` match the state of the workbench once that has been stored. */
@@ -157,10 +168,7 @@ describe('the table of runs', () => {
 
   it('says which of twelve variants wins', async () => {
     const texts = VARIANTS.map(({ name, lr, batch }) => tune(`${name}(lr: ${lr})`, batch));
-    const losses = texts.slice(0, -1).map((text) => {
-      runInTerminal(text);
-      return store.list()[0].metric!.best;
-    });
+    const losses = addFinishedRuns(texts.slice(0, -1));
     await workbench.openFile(FILE);
     losses.push(store.find(await run(texts.at(-1)!))!.metric!.best);
     await workbench.command('Syncline: Show Table of Runs');

@@ -1,8 +1,10 @@
 /** VS Code and the playground as hosts of the results panel. */
+
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { Locator } from 'playwright-core';
 import { sampleGenerated } from '../../size.ts';
+import { TAKES_SHOTS } from './drive-workbench.ts';
 import { openPlayground, writeInPlayground } from './playground.ts';
 import { beginScenario } from './scenario.ts';
 import { until } from './until.ts';
@@ -91,7 +93,7 @@ export async function inVsCode(): Promise<EditorHost> {
 }
 
 export async function inPlayground(): Promise<EditorHost> {
-  const page = await openPlayground();
+  const page = await openPlayground('', { isSeen: TAKES_SHOTS });
   const entries = page.locator('dialog strong');
   const choose = (text: string): Locator => entries.filter({ hasText: text }).first();
   return {

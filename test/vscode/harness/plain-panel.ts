@@ -21,8 +21,8 @@ import { openPage, startBrowser } from './workbench.ts';
 const FOLDER = path.resolve('out/plain-panel');
 
 /** The size of a panel beside the editor and the Explorer, in windows of 1100 x 720 and 1600 x 1000. */
-export const IN_SMALL_WINDOW = { width: 370, height: 619 };
-export const IN_LARGE_WINDOW = { width: 620, height: 899 };
+export const IN_SMALL_WINDOW = { width: 370, height: 618 };
+export const IN_LARGE_WINDOW = { width: 620, height: 898 };
 
 /** The API of VS Code for a webview. Its state outlives a reload of the page. */
 const API = `document.body.className = 'vscode-light';

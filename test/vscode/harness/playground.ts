@@ -5,22 +5,24 @@ import type { Browser, Page } from 'playwright-core';
 import './fail-on-page-errors.ts';
 import { type StaticServer, serveFolder } from '../../../scripts/site/static-server.ts';
 import { HANG_LIMIT } from '../../hang-limit.ts';
-import { watchErrors } from './page-errors.ts';
-import { startBrowser } from './workbench.ts';
+import { openPage, startBrowser } from './workbench.ts';
 
 let server: StaticServer | undefined;
 let browser: Browser | undefined;
 
 /** A window of its own, with nothing kept of an earlier visit. */
-export async function openPlayground(hash = '', { width = 1280, colorScheme = 'light' as 'light' | 'dark' } = {}) {
+export async function openPlayground(
+  hash = '',
+  { width = 1280, colorScheme = 'light' as 'light' | 'dark', isSeen = true } = {},
+) {
   if (!server) {
     mkdirSync('out/shots', { recursive: true });
     execFileSync('npm', ['run', '--silent', 'build:playground'], { stdio: 'inherit' });
     server = await serveFolder('out/playground');
   }
   browser ??= await startBrowser();
-  const context = await browser.newContext({ viewport: { width, height: 800 }, colorScheme });
-  const page = watchErrors(await context.newPage());
+  const context = await browser.newContext({ colorScheme });
+  const page = await openPage(context, { width, height: 800, isSeen });
   page.setDefaultTimeout(HANG_LIMIT);
   await page.goto(server.url + hash);
   // The lenses are an answer of the language server.
