@@ -46,7 +46,7 @@ export function createSmallCharts(first: FirstChart): SmallCharts {
   return {
     element: root,
     show(models) {
-      all = models;
+      all = models.map((model) => ({ ...model, isSmall: true }));
       redraw();
     },
     redraw,

@@ -5,7 +5,15 @@
 
 import type { ChartSeries, SeriesChartModel, SeriesForm } from '../../api/report.ts';
 import { type Look, seriesLooks } from './series-looks.ts';
-import { barsStyle, besideStyle, lineStyle, pointsStyle, type SeriesStyle } from './series-style.ts';
+import {
+  barsStyle,
+  besideStyle,
+  lineStyle,
+  pointMarker,
+  pointsStyle,
+  type SeriesStyle,
+  smaller,
+} from './series-style.ts';
 
 export interface ChartForm {
   /** The name of the form in a list of forms: `lines`. */
@@ -67,13 +75,16 @@ export const hasPositions = (kind: SeriesForm): boolean =>
  * draws.
  */
 export function styleOf(
-  { kind, series: all }: Pick<SeriesChartModel, 'kind' | 'series'>,
+  { kind, series: all, isSmall }: Pick<SeriesChartModel, 'kind' | 'series' | 'isSmall'>,
   series: ChartSeries,
   index: number,
 ): SeriesStyle {
-  if (series.role === undefined) return FORMS[kind].style(series, seriesLooks(all)[index]);
+  if (series.role === undefined) {
+    const own = FORMS[kind].style(series, seriesLooks(all)[index]);
+    return isSmall && own.marker ? { ...own, marker: smaller(own.marker) } : own;
+  }
   const current = series.like === undefined ? undefined : seriesLooks(all)[series.like];
   const style = besideStyle(series, index, current ?? series.look);
   if (series.role !== 'earlier' || FORMS[kind].isConnected) return style;
-  return { ...style, line: undefined, marker: style.marker ?? { shape: 'circle', radius: 2.5 } };
+  return { ...style, line: undefined, marker: pointMarker((current ?? series.look)?.colour ?? index) };
 }

@@ -94,7 +94,12 @@ export function inkOfBar(series: ChartSeries, x: number | string, ofSeries: Ink)
   return colour === undefined ? ofSeries : { series: colour };
 }
 
-function pointMarker(index: number) {
+export const smaller = <M extends { readonly radius: number }>(marker: M): M => ({
+  ...marker,
+  radius: 0.625 * marker.radius,
+});
+
+export function pointMarker(index: number) {
   const shape = MARKERS[index % MARKERS.length];
   return { shape, radius: RADIUS[shape] };
 }
@@ -115,7 +120,7 @@ export function besideStyle({ role, points }: ChartSeries, index: number, look?:
       ink: look?.bars ? 'text' : { series: colour },
       opacity: PALE,
       line: { dash: [], width: 2 },
-      ...(points.length <= MOST_PALE && { marker: { ...pointMarker(colour), radius: 2.5 } }),
+      ...(points.length <= MOST_PALE && { marker: smaller(pointMarker(colour)) }),
     };
   }
   const shape = OUTLINES[index % OUTLINES.length];

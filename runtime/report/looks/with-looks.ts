@@ -6,6 +6,7 @@
 import { isOperation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { ChartModel, ChartSeries, SeriesChartModel, SeriesLook } from '../../api/report.ts';
+import { textOf } from '../../base/expr/chart-title.ts';
 import { chartPlace } from '../../charts/build/series.ts';
 import { MOST_COLOURS, MOST_PATTERNS } from '../../charts/drawing/series-looks.ts';
 import { shortLabels } from '../../charts/drawing/short-labels.ts';
@@ -18,13 +19,14 @@ export function withLooks<M extends ChartModel>(
   experiment: Experiment,
   results?: Results,
 ): readonly M[] {
-  let candidates: Candidates | undefined;
+  let known: Candidates | undefined;
   return charts.map((chart) => {
     if (chart.kind === 'heatmap' || chart.isStacked) return chart;
     const isNamed = chart.series.some(({ axes, quantity }) => axes ?? quantity);
     const hasColouredBars = chart.kind === 'bar' && hasSeveralCharts(experiment);
     if (!isNamed && !hasColouredBars) return chart;
-    candidates ??= candidatesOf(experiment, results);
+    known ??= candidatesOf(experiment, results);
+    const candidates = known;
     const own = chart.series.filter(({ role }) => !role);
     const looks = isNamed ? looksOf(own, candidates, experiment) : own.map((one) => lookOfBars(one, chart, candidates));
     const lookOf = new Map(own.map((one, i) => [one, looks[i]]));
@@ -56,6 +58,9 @@ function looksOf(series: readonly ChartSeries[], candidates: Candidates, experim
   const main = valuesOf(mainAxes);
   const restAxes = [...named].filter((axis) => !varied.includes(axis) || !determines(mainAxes, [axis]));
   const shown = valuesOf(varied);
+  // The label begins with the part that has the colour.
+  const isOfMain = (axis: string): boolean => grid.companions(axis).some((one) => mainAxes.includes(one));
+  const halves = [varied.filter(isOfMain), varied.filter((axis) => !isOfMain(axis))].map(valuesOf);
   // The trials of a search are not on the grid.
   const isOnGrid = [...named].every((axis) => grid.valuesOf(axis).length > 0);
   const shortNames = isOnGrid ? [] : shortLabels(series.map(({ name }) => name));
@@ -67,7 +72,7 @@ function looksOf(series: readonly ChartSeries[], candidates: Candidates, experim
       return { label, main: label, rest: '' };
     }
     return {
-      label: shortNames[i] ?? [shown.nameOf(point), quantity].filter(Boolean).join(', '),
+      label: shortNames[i] ?? [...halves.map(({ nameOf }) => nameOf(point)), quantity].filter(Boolean).join(', '),
       main: main.nameOf(point),
       index: main.indexOf(point),
       rest: JSON.stringify([restAxes.map((axis) => axes[axis]), quantity]),
@@ -75,11 +80,17 @@ function looksOf(series: readonly ChartSeries[], candidates: Candidates, experim
   });
   const looks = arranged(parts, varied.length > 0 ? main.count : 0);
   const hasTheirColours = areCandidates && looks.every(({ colourName }, i) => colourName === parts[i].main);
-  if (hasTheirColours || competing.length === 0 || experiment.charts.length < 2) return looks;
+  if (hasTheirColours || !coloursCandidates(experiment, competing)) return looks;
   // Other series avoid the colours that the candidates have in the other charts.
   const nTaken = valuesOf(competing).count;
   const fits = looks.every(({ colour }) => colour + nTaken < MOST_COLOURS);
   return fits ? looks.map((look) => ({ ...look, colour: look.colour + nTaken })) : looks;
+}
+
+/** Whether one of several charts gives the candidates colours. A chart with the candidates on its x axis may not. */
+function coloursCandidates({ charts }: Experiment, competing: readonly string[]): boolean {
+  const plots = charts.filter(({ args }) => args.y && !args.value);
+  return plots.length > 1 && competing.length > 0 && plots.some(({ args }) => !competing.includes(textOf(args.x)));
 }
 
 /** If the dashes are too few for the rest, it gets the colours. If that fails too, each series has its own colour. */
@@ -102,8 +113,8 @@ const numbered = (keys: readonly string[]): ReadonlyMap<string, number> =>
   new Map([...new Set(keys)].map((key, i) => [key, i]));
 
 /** A single series whose bars are the candidates. */
-function lookOfBars({ name }: ChartSeries, { x }: SeriesChartModel, candidates?: Candidates): SeriesLook | undefined {
-  if (!candidates?.axes.length || candidates.grid.valuesOf(x.label).length === 0) return undefined;
+function lookOfBars({ name }: ChartSeries, { x }: SeriesChartModel, candidates: Candidates): SeriesLook | undefined {
+  if (candidates.axes.length === 0 || candidates.grid.valuesOf(x.label).length === 0) return undefined;
   const { grid, axes, determines, valuesOf } = candidates;
   const { count, indexOf, nameOf } = valuesOf(axes);
   if (count > MOST_COLOURS || !determines([x.label], axes)) return undefined;
