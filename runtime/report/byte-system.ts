@@ -20,6 +20,12 @@ export function bytesShownAs(experiment: Experiment): ShownUnit | undefined {
   return known.get(experiment);
 }
 
+/** A claim repeats a constant limit as it is written, except for the memory of a plan. */
+export function bytesOfClaim(limit: number | null | undefined, experiment: Experiment): ShownUnit | undefined {
+  const isWritten = systemOf(limit, 'B') !== undefined && claimedSizes(experiment).includes(Number(limit));
+  return isWritten ? operationOf(experiment.run).bytesShownAs : bytesShownAs(experiment);
+}
+
 /** Without a written size, the bytes of a training or of a workload count weights, and are rarely powers of two. */
 function isDecimal(experiment: Experiment): boolean {
   const axes = experiment.axes.flatMap((line) => line.axes).filter(({ unit }) => unit === 'B');

@@ -15,7 +15,7 @@ import { digitsBeside } from '../base/units/distinct-digits.ts';
 import { DIGITS, formatQuantity } from '../base/units/format.ts';
 import { systemOf, unitBesideLimit } from '../base/units/measured-text.ts';
 import { type Assessment, assess, type Known, worse } from './assess.ts';
-import { bytesShownAs } from './byte-system.ts';
+import { bytesOfClaim } from './byte-system.ts';
 import { freeAxes } from './free-axes.ts';
 import { assessAtEnds, hasRanges } from './plans/ends-of-ranges.ts';
 import { axisValueAt, type Results } from './results.ts';
@@ -132,7 +132,7 @@ function precisionOf(
 ): Pick<ClaimResult, 'digits' | 'shownAs'> {
   const digits = digitsBeside(measured, limit, unit);
   const own = systemOf(measured, unit);
-  const system = (unit === 'B' && bytesShownAs(experiment)) || systemOf(limit, unit) || own;
+  const system = (unit === 'B' && bytesOfClaim(limit, experiment)) || systemOf(limit, unit) || own;
   if (system !== undefined && system !== 'GiB' && system !== 'GB/s')
     return { ...(digits > DIGITS && { digits }), shownAs: system };
   // Stated digits select the usual system.

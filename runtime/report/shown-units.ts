@@ -7,7 +7,7 @@ import { DISPLAYS, type Display, displayByName } from '../api/display.ts';
 import type { Experiment, Figure } from '../api/plan.ts';
 import type { ChartModel, ChartModelAxis, ClaimResult, ReportColumn, ShownUnit } from '../api/report.ts';
 import { partsOf } from '../charts/drawing/short-labels.ts';
-import { bytesShownAs } from './byte-system.ts';
+import { bytesOfClaim, bytesShownAs } from './byte-system.ts';
 import { statedDisplayOf } from './inherited-display.ts';
 
 const SHOWN_AS: Readonly<Record<Display, ShownUnit | undefined>> = {
@@ -48,7 +48,7 @@ export function shownColumn({ name, unit }: ReportColumn, experiment: Experiment
 
 /** The sides of an equation of sizes have the byte units of the result. */
 export function shownClaim(claim: ClaimResult, experiment: Experiment): ClaimResult {
-  const shownAs = (claim.sides ?? claim).unit === 'B' && bytesShownAs(experiment);
+  const shownAs = claim.sides?.unit === 'B' && bytesOfClaim(claim.sides.right, experiment);
   return shownAs ? { ...claim, shownAs } : claim;
 }
 

@@ -59,7 +59,7 @@ function looksOf(series: readonly ChartSeries[], candidates: Candidates, experim
   const restAxes = [...named].filter((axis) => !varied.includes(axis) || !determines(mainAxes, [axis]));
   const shown = valuesOf(varied);
   // The label begins with the part that has the colour.
-  const isOfMain = (axis: string): boolean => grid.companions(axis).some((one) => mainAxes.includes(one));
+  const isOfMain = (axis: string): boolean => !restAxes.includes(axis);
   const halves = [varied.filter(isOfMain), varied.filter((axis) => !isOfMain(axis))].map(valuesOf);
   // The trials of a search are not on the grid.
   const isOnGrid = [...named].every((axis) => grid.valuesOf(axis).length > 0);

@@ -153,7 +153,7 @@ describe('the default charts of a tuned comparison', () => {
       const [curves, sensitivity, table] = report.charts as [SeriesChartModel, SeriesChartModel, HeatmapModel];
       assert.deepEqual(
         seriesLegend(curves).map(({ label }) => label),
-        ['sgd (lr = 0.05)', 'momentum (lr = 0.05, beta = 0.5)'],
+        ['sgd (lr = 0.05)', 'momentum (lr = 0.05, β = 0.5)'],
       );
       const { rows } = await reportOf(noisy('sgd(0.05)'), seeds);
       const { x, y, low = y, high = y } = curves.series[0].points.at(-1)!;
