@@ -118,8 +118,8 @@ export function documentationRules(kind: AnyDescriptor): ConformanceRule[] {
     }),
 
     rule('has a required list only as its first parameter, which takes the positional arguments', () => {
-      params.forEach(([name, { kind: type, list, default: usual }], i) => {
-        if (!list || type === 'figure' || usual !== undefined) return;
+      params.forEach(([name, { kind: type, list, optional, default: usual }], i) => {
+        if (!list || optional || type === 'figure' || usual !== undefined) return;
         assert.equal(i, 0, `${name}: expected a default, or this parameter as the first one`);
       });
     }),
