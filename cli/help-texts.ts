@@ -122,9 +122,9 @@ Examples:
   $ syncline plan examples/multitree.syncline | jq '.plan.experiments[].name'`;
 
 const EXPLAIN = `
-Repeats the run with the same schedule and routes, and with one change at a time: some cables twice as fast, some latencies
-half as long, or without another cost. It names the smallest set of cables that gives much of the gain. A point takes at most
-twelve simulations. Without --point, an experiment with more than two points lists them.
+Repeats a run with one change at a time. A collective gets faster cables, shorter latencies or loses another cost, in at most
+16 simulations. A training gets one other setting, on the same seeds and in at most 40 runs; two lists show what makes its
+steps faster, and what makes them learn more. Without --point, an experiment with more than two points lists them.
 
 Examples:
   $ syncline explain examples/bottleneck.syncline race --point 0

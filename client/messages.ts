@@ -143,7 +143,7 @@ export type FromPanel =
   | { readonly type: 'compareFile' }
   /** Show a line of the source, counted from 1. */
   | { readonly type: 'reveal'; readonly line: number }
-  /** Show a `link` statement of the run with these axis values. */
+  /** Show a `link` statement or a setting of the run with these axis values. */
   | ({ readonly type: 'revealLink'; readonly axes: Readonly<Record<string, AxisValue | null>> } & SourceLine)
   /** Show the line at which a plugin has failed. */
   | { readonly type: 'openPlugin'; readonly path: string; readonly line: number }
@@ -159,7 +159,7 @@ export type FromPanel =
       readonly nth: number;
       readonly axes: Readonly<Record<string, AxisValue | null>>;
       readonly replay?: Replay;
-      /** Asks for the explanation of a collective instead of its timeline. */
+      /** Asks for the explanation. With `replay: 'ifQuick'`, the answer for a PyTorch model is `slow`. */
       readonly explains?: true;
     }
   /** Draw a chart with other options; the answer is `chart`, with the same number. */

@@ -13,7 +13,9 @@ import { projectKey, resumable } from '../runtime/host/cache/resumable.ts';
 import type { StoreRequest } from '../runtime/host/cache/store-request.ts';
 import { askPointProcess } from '../runtime/host/process/ask-point-process.ts';
 import type { RunRequest } from '../runtime/host/process/run-request.ts';
+import { createRunner } from '../runtime/host/process/start-run.ts';
 import { streamRun } from '../runtime/host/process/stream-run.ts';
+import { sweepRunner } from '../runtime/host/process/sweep-runner.ts';
 import { withPythonSources } from '../runtime/host/runs/python-sources.ts';
 import type { TorchHost } from '../runtime/host/torch/torch-host.ts';
 import execArgv from '../server/engine-flags.json' with { type: 'json' };
@@ -123,6 +125,14 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
     startRedrawing: () => startRedrawing(bundle('report-thread')),
     startReadingPoints: () => startReadingPoints(bundle('report-thread')),
     startDescribing: () => startDescribing(bundle('report-thread')),
+    withReruns: (planned, signal, use) =>
+      withPython({ ...planned, isStored: true }, (request) => {
+        const runner = createRunner({ runnerPath: bundle('runner'), onOutput, execArgv: [] });
+        const store = keptPoints();
+        return use(sweepRunner(runner, { ...request, jobs: JOBS, ...(store && { store }) }, signal)).finally(
+          runner.close,
+        );
+      }),
     askOfPoint: (planned, question, signal, onProgress) =>
       withPython({ ...planned, isStored: true }, (request) =>
         askPointProcess(bundle('point-details'), { ...request, question }, { onOutput, onProgress, signal }),

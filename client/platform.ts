@@ -21,6 +21,7 @@ import type { StoredDescription } from '../runtime/host/runs/describe-stored.ts'
 import type { PastRun } from '../runtime/host/runs/past-run.ts';
 import type { DetachedTask, RunListeners } from '../runtime/host/runs/run-task.ts';
 import type { RunPoints } from '../runtime/host/runs/selection/run-points.ts';
+import type { RunSweep } from '../runtime/operations/explain/training/reruns.ts';
 import type { RunStore } from './history/run-store.ts';
 import type { TextReader } from './runs/run-session.ts';
 import type { ReferencePage } from './start/open-reference.ts';
@@ -64,6 +65,8 @@ export interface Platform {
     signal: AbortSignal,
     onProgress?: (progress: ExplanationProgress) => void,
   ): Promise<PointAnswer>;
+  /** Lets `use` run changed versions of an experiment, which are cached but not stored as runs. */
+  withReruns<T>(request: PlannedRun, signal: AbortSignal, use: (run: RunSweep) => Promise<T>): Promise<T>;
   /** The process of the debugger. Absent in browsers. */
   readonly debugAdapter?: () => vscode.DebugAdapterExecutable;
   /** Asks for a template and a name, and creates a plugin. Absent where plugins cannot be loaded. */

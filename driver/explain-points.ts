@@ -4,13 +4,19 @@ import type { ExplainedPoint, ExplainedPoints, Explanation, ExplanationProgress 
 import { isOperation } from '../runtime/api/operations.ts';
 import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
 import { type ExplanationDetails, linesOfTopologies } from '../runtime/api/point-details.ts';
+import { usesTorch } from '../runtime/api/torch.ts';
+import type { ExplainedTrainings, RerunPlan, TrainingExplanation } from '../runtime/api/training-explanation.ts';
 import { printAxisValue } from '../runtime/base/expr/axis-values.ts';
 import { shownUnit } from '../runtime/base/units/format.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
 import { askPointProcess } from '../runtime/host/process/ask-point-process.ts';
+import { createRunner, RunCrash } from '../runtime/host/process/start-run.ts';
+import { sweepRunner } from '../runtime/host/process/sweep-runner.ts';
 import { createExpansion, type Expansion } from '../runtime/operations/expand.ts';
+import { explainTraining } from '../runtime/operations/explain/training/explain-training.ts';
 import { type AxisText, comparisonText, distinctName } from '../runtime/report/explanation/comparison-text.ts';
 import { explanationText } from '../runtime/report/explanation/explanation-text.ts';
+import { trainingComparison, trainingText } from '../runtime/report/explanation/training/training-text.ts';
 import { showsSeed } from '../runtime/report/rows.ts';
 import { chooseExperiments, listExperiments } from './choose-experiments.ts';
 import { count } from './count.ts';
@@ -20,10 +26,16 @@ const MAX_LISTED = 20;
 
 export interface ExplainRequest {
   readonly file: string;
+  readonly text: string;
   readonly experiment: string | undefined;
   /** Indices in the sweep. If empty, the experiment must have at most two points. */
   readonly points: readonly number[];
   readonly seed: number | undefined;
+  /** For the reruns of a training. */
+  readonly jobs?: number;
+  readonly fresh?: boolean;
+  /** Called before the first rerun of a training. */
+  onReruns?(nPoints: number): void;
   /** Receives what plugins print. */
   onOutput(text: string): void;
   onProgress?(progress: ExplanationProgress & { readonly point: number }): void;
@@ -33,31 +45,81 @@ export interface ExplainRequest {
 export async function explainPoints(
   { plan: whole, places }: PlannedFile,
   request: ExplainRequest,
-  { runnerPath, catalog, plugins, interrupt }: Environment,
-): Promise<ExplainedPoints | { readonly problem: string }> {
-  const written = chooseCollective(whole.experiments, request);
+  { runnerPath, catalog, plugins, interrupt, store, torch, defaultJobs, execArgv }: Environment,
+): Promise<ExplainedPoints | ExplainedTrainings | { readonly problem: string }> {
+  const written = chooseExperiment(whole.experiments, request);
   const experiment = { ...written, seed: request.seed ?? written.seed };
   const { name } = experiment;
   const expansion = createExpansion(experiment);
   const plan = { ...whole, experiments: [experiment] };
-  const run = { plan, experiment: name, plugins: usesPlugins(plan, catalog) ? plugins.refs : [] };
-  const explanations = new Map<number, Explanation>();
-  for (const point of choosePoints(request.points, expansion, name)) {
+  const points = choosePoints(request.points, expansion, name);
+  const { onOutput, text, jobs = defaultJobs, fresh } = request;
+  const link = usesTorch(experiment) ? await torch?.link(experiment, request.jobs) : undefined;
+  const run = {
+    plan,
+    experiment: name,
+    plugins: usesPlugins(plan, catalog) ? plugins.refs : [],
+    ...(link && { torch: link }),
+  };
+  const runner = createRunner({ runnerPath, execArgv, onOutput });
+  const cache = store && { store: { ...store, ...(fresh && { fresh }) } };
+  const runSweep = sweepRunner(runner, { ...run, jobs, ...cache }, interrupt);
+
+  async function explainAt(point: number): Promise<Explanation | TrainingExplanation | { readonly problem: string }> {
     const axes = expansion.axesAt(point);
+    const onProgress = (progress: ExplanationProgress): void => request.onProgress?.({ ...progress, point });
     const answer = await askPointProcess(
       path.join(path.dirname(runnerPath), 'point-details.cjs'),
       { ...run, question: { axes, explains: 'withoutNetwork', topologyLines: linesOfTopologies(places.bodies) } },
-      {
-        signal: interrupt,
-        onOutput: request.onOutput,
-        onProgress: (progress) => request.onProgress?.({ ...progress, point }),
-      },
+      { signal: interrupt, onOutput, onProgress },
     );
-    if ('problem' in answer) return { problem: `point ${point} of \`${name}\` failed: ${answer.problem}` };
-    const { explanation } = JSON.parse(new TextDecoder().decode(answer.bytes)) as ExplanationDetails;
-    explanations.set(point, explanation);
+    if ('problem' in answer) return answer;
+    const details = JSON.parse(new TextDecoder().decode(answer.bytes)) as ExplanationDetails | RerunPlan;
+    if (details.kind === 'explanation') return details.explanation;
+    return explainTraining(experiment, details, { run: runSweep, text, onProgress });
   }
-  return describePoints(experiment, explanations);
+
+  if (isOperation('train', experiment.run)) request.onReruns?.(points.length);
+  const collectives = new Map<number, Explanation>();
+  const trainings = new Map<number, TrainingExplanation>();
+  try {
+    for (const point of points) {
+      const explained = await explainAt(point);
+      if ('problem' in explained) return { problem: `point ${point} of \`${name}\` failed: ${explained.problem}` };
+      if ('runs' in explained) trainings.set(point, explained);
+      else collectives.set(point, explained);
+    }
+  } catch (error) {
+    if (error instanceof RunCrash) return { problem: `${name}: ${error.message}` };
+    throw error;
+  } finally {
+    await runner.close();
+  }
+  return trainings.size > 0 ? describeTrainings(experiment, trainings) : describePoints(experiment, collectives);
+}
+
+/** As `describePoints`, for a training. */
+export function describeTrainings(
+  experiment: Experiment,
+  explanations: ReadonlyMap<number, TrainingExplanation>,
+): ExplainedTrainings {
+  const expansion = createExpansion(experiment);
+  const points = [...explanations].map(([point, explanation]) => ({
+    point,
+    axes: expansion.axesAt(point),
+    label: labelOf(expansion, point),
+    seed: experiment.seed,
+    text: trainingText(explanation),
+    ...explanation,
+  }));
+  const comparison = points.length === 2 && { comparison: trainingComparison(...namedPair(expansion, points)) };
+  return { experiment: experiment.name, operation: 'train', ...comparison, points };
+}
+
+function namedPair<Point extends { readonly point: number }>(expansion: Expansion, points: readonly Point[]) {
+  const texts = points.map(({ point }) => axisTexts(expansion, point));
+  const [first, second] = points.map((one, i) => ({ ...one, name: distinctName(texts[i], texts[1 - i]) }));
+  return [first, second] as const;
 }
 
 /** Adds labels and sentences to the explanations of one or two points, which are given by their index. */
@@ -74,21 +136,21 @@ export function describePoints(
     return { point, axes, label, seed, text: explanationText(explanation) + seedNote, ...explanation };
   });
   if (points.length === 1) return { experiment: name, points };
-  const texts = points.map(({ point }) => axisTexts(expansion, point));
-  const [first, second] = points.map((one, i) => ({ ...one, name: distinctName(texts[i], texts[1 - i]) }));
-  return { experiment: name, comparison: comparisonText(first, second) + seedNote, points };
+  return { experiment: name, comparison: comparisonText(...namedPair(expansion, points)) + seedNote, points };
 }
 
-function chooseCollective(all: readonly Experiment[], { experiment: name, file }: ExplainRequest): Experiment {
+function chooseExperiment(all: readonly Experiment[], { experiment: name, file }: ExplainRequest): Experiment {
   const named = chooseExperiments(all, name, file);
   const collectives = named.filter(({ run }) => isOperation('allreduce', run));
-  if (collectives.length === 0) {
+  const explainable = named.filter(({ run }) => isOperation('allreduce', run) || isOperation('train', run));
+  if (explainable.length === 0) {
     throw new UsageError(
-      `expected a collective with a message size, found a training, a workload or a plan in ${listExperiments(named)}`,
+      `expected a training or a collective with a message size, found a workload or a plan in ${listExperiments(named)}`,
     );
   }
-  if (collectives.length > 1) throw new UsageError(`name one of the experiments ${listExperiments(collectives)}`);
-  const [experiment] = collectives;
+  // The only collective of a file needs no name, even beside trainings.
+  const [experiment, ...others] = collectives.length === 1 ? collectives : explainable;
+  if (others.length > 0) throw new UsageError(`name one of the experiments ${listExperiments(explainable)}`);
   if (experiment.search && createExpansion(experiment).nPoints > 1) {
     throw new UsageError(
       `the points of the search \`${experiment.name}\` have no numbers; set each of its axes to one value, or open a trial in the editor`,

@@ -21,6 +21,7 @@ import type { ExplainedPoints } from '../runtime/api/explanation.ts';
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { RunRecord } from '../runtime/api/run.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
+import type { ExplainedTrainings } from '../runtime/api/training-explanation.ts';
 import { chartSvg as drawChart } from '../runtime/charts/files/chart-svg.ts';
 import { projectKey, resumable } from '../runtime/host/cache/resumable.ts';
 import { SEED, showsSeed } from '../runtime/report/rows.ts';
@@ -41,6 +42,7 @@ import type {
 import { rowsWithWeights } from './with-weights.ts';
 
 export type { ExplainedPoint, ExplainedPoints } from '../runtime/api/explanation.ts';
+export type { ExplainedTraining, ExplainedTrainings } from '../runtime/api/training-explanation.ts';
 export { formatQuantity } from '../runtime/base/units/format.ts';
 export type {
   Chart,
@@ -113,26 +115,31 @@ export async function* sweep<R extends Row = Row>(
 }
 
 /**
- * Finds what limits one or two points of a collective, by repeating each run with one change at a time.
+ * Finds what limits one or two points of a collective or a training, by repeating each run with one change at a time.
+ * For a training, the result is an `ExplainedTrainings`.
  * @throws SynclineError as `run` does, and if a point fails or does not exist.
  */
-export async function explain(source: Source, options: ExplainOptions = {}): Promise<ExplainedPoints> {
-  const { experiment, point = [], seed, onProgress, signal = new AbortController().signal } = options;
+export async function explain<Result extends ExplainedPoints | ExplainedTrainings = ExplainedPoints>(
+  source: Source,
+  options: ExplainOptions = {},
+): Promise<Result> {
+  const { experiment, point = [], seed, jobs, fresh, onProgress, signal = new AbortController().signal } = options;
   const points = [point].flat();
   signal.throwIfAborted();
   expectWhole('seed', seed, 0);
+  expectWhole('jobs', jobs, 1);
   for (const index of points) expectWhole('point', index, 0);
   return opened(source, options, signal, experiment, async (loaded, environment) => {
-    const { planned, file } = loaded;
+    const { planned, file, text } = loaded;
     if (!planned) throw new SynclineError(formatIssues(loaded, false).trim(), issuesAsJson(loaded));
     const explained = await explainPoints(
       planned,
-      { file, experiment, points, seed, onOutput, onProgress },
+      { file, text, experiment, points, seed, jobs, fresh, onOutput, onProgress },
       environment,
     );
     signal.throwIfAborted();
     if ('problem' in explained) throw new SynclineError(explained.problem);
-    return explained;
+    return explained as Result;
   });
 }
 

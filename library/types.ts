@@ -39,8 +39,8 @@ export interface RunOptions extends CheckOptions {
   readonly signal?: AbortSignal;
 }
 
-export interface ExplainOptions extends CheckOptions, Pick<RunOptions, 'seed' | 'signal'> {
-  /** Needed if the file has several experiments with a collective. */
+export interface ExplainOptions extends CheckOptions, Pick<RunOptions, 'seed' | 'signal' | 'jobs' | 'fresh'> {
+  /** Needed if the file has several experiments that can be explained. */
   readonly experiment?: string;
   /** The index of a point in the sweep, from 0, or two to compare. Needed for more than two points. */
   readonly point?: number | readonly number[];

@@ -3,6 +3,7 @@
 import type { LSPClient } from '@codemirror/lsp-client';
 import { askOfPoint, askWorker, createWorkerReader } from '../browser/ask-workers.ts';
 import { runPointsInWorkers } from '../browser/run-points.ts';
+import { sweepInWorkers } from '../browser/sweep-in-workers.ts';
 import type { FromPanel, ResultsView, ToPanel } from '../client/messages.ts';
 import { createPageCharts } from '../client/panel/page-charts.ts';
 import { createChartRedrawer } from '../client/panel/redraw-charts.ts';
@@ -10,6 +11,7 @@ import { storedPoint } from '../client/panel/stored-point.ts';
 import { createViewSender, type ViewSender } from '../client/panel/view-sender.ts';
 import { type RunSession, startRunSession } from '../client/runs/run-session.ts';
 import { throttle } from '../client/throttle.ts';
+import type { ExplanationProgress } from '../runtime/api/explanation.ts';
 import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
 import {
   linesOfBodies,
@@ -18,6 +20,7 @@ import {
   type PointQuestion,
 } from '../runtime/api/point-details.ts';
 import type { ClaimResult } from '../runtime/api/report.ts';
+import type { RerunPlan } from '../runtime/api/training-explanation.ts';
 import {
   foundValuesOf,
   OFFERED_REPEAT,
@@ -152,21 +155,31 @@ export function createResults({
   }
 
   async function detailsOf(
-    { session, experiment, records, lines, topologyLines }: Current,
+    { session, experiment, records, lines, topologyLines, text }: Current,
     { nth, axes, replay, explains }: Extract<FromPanel, { type: 'details' }>,
   ): Promise<PointDetails> {
     replaying?.abort();
     replaying = new AbortController();
     const stored = !replay && storedPoint(records(), experiment.name, axes, session.running());
     if (stored) return stored;
+    const { signal } = replaying;
+    const onProgress = (progress: ExplanationProgress): void => frame.post({ type: 'pointProgress', nth, progress });
     const given = await askOfPoint(
       startWorker,
       experiment,
       { axes, lines, topologyLines, explains: explains && 'withNetwork', replay: replay ?? 'ifQuick' },
-      replaying.signal,
-      (progress) => frame.post({ type: 'pointProgress', nth, progress }),
+      signal,
+      onProgress,
     );
-    return 'problem' in given ? { kind: 'problem', message: given.problem } : JSON.parse(given.text);
+    if ('problem' in given) return { kind: 'problem', message: given.problem };
+    const details: PointDetails | RerunPlan = JSON.parse(given.text);
+    if (details.kind !== 'reruns') return details;
+    const { rerunDetails } = await import('../client/panel/rerun-details.ts');
+    return rerunDetails(experiment, details, {
+      run: sweepInWorkers({ startWorker, jobs: JOBS, signal }),
+      text,
+      onProgress,
+    });
   }
 
   async function write(experiment: string, written: Written): Promise<void> {

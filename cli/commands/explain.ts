@@ -1,4 +1,4 @@
-/** `syncline explain`: says what limits one or two points of a collective. */
+/** `syncline explain`: says what limits one or two points of a collective or a training. */
 import type { Environment, ExitCode } from '../../driver/environment.ts';
 import { explainPoints } from '../../driver/explain-points.ts';
 import { formatIssues } from '../../driver/format-issues.ts';
@@ -6,10 +6,14 @@ import { loadFile } from '../../driver/load-file.ts';
 import { plainText } from '../../driver/plain-text.ts';
 import { showStatus } from '../../driver/progress.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';
+import type { ExplanationProgress } from '../../runtime/api/explanation.ts';
+import { MAX_RERUNS } from '../../runtime/api/training-explanation.ts';
+import { resultText } from '../../runtime/report/explanation/training/training-bars.ts';
+import { changeName } from '../../runtime/report/explanation/training/training-text.ts';
 import { showPluginOutput } from '../plugin-output.ts';
 import { formatExplanation } from '../print/format-explanation.ts';
 
-export interface ExplainOptions extends Pick<SweepOptions, 'set' | 'seed'> {
+export interface ExplainOptions extends Pick<SweepOptions, 'set' | 'seed' | 'jobs' | 'fresh'> {
   readonly point?: readonly number[];
   readonly format: 'text' | 'json';
 }
@@ -18,7 +22,7 @@ export interface ExplainOptions extends Pick<SweepOptions, 'set' | 'seed'> {
 export async function explain(
   file: string,
   experiment: string | undefined,
-  { point: points = [], set = [], seed, format }: ExplainOptions,
+  { point: points = [], set = [], seed, jobs, fresh, format }: ExplainOptions,
   environment: Environment,
 ): Promise<ExitCode> {
   const { stdout, stderr, interrupt } = environment;
@@ -28,6 +32,7 @@ export async function explain(
   environment.catchSignals?.();
   const output = showPluginOutput(stderr);
   const status = showStatus(stderr);
+  let found: readonly string[] = [];
   const explained = await explainPoints(
     loaded.planned,
     {
@@ -35,15 +40,29 @@ export async function explain(
       experiment,
       points,
       seed,
+      jobs,
+      fresh,
+      text: loaded.text,
+      onReruns: (nPoints) =>
+        stderr.write(
+          `Training again, with at most ${MAX_RERUNS} runs${nPoints > 1 ? ' per point' : ''}; Ctrl-C cancels.\n`,
+        ),
       onOutput: output.add,
-      onProgress: ({ point, done, total }) => status.show(`point ${point}: ${done} of at most ${total} simulations`),
+      onProgress: (progress) => {
+        found = foundSoFar(progress);
+        const { point, done, total } = progress;
+        status.show([`point ${point}: ${done} of at most ${total} simulations`, ...found.slice(0, 1)].join('; '));
+      },
     },
     environment,
   ).finally(() => {
     status.end();
     output.end();
   });
-  if (interrupt.aborted) return 130;
+  if (interrupt.aborted) {
+    for (const line of found) stderr.write(`so far: ${line}\n`);
+    return 130;
+  }
   if ('problem' in explained) {
     stderr.write(`error: ${plainText(explained.problem)}\n`);
     return 1;
@@ -52,4 +71,12 @@ export async function explain(
     `${format === 'json' ? JSON.stringify(explained, null, 2) : formatExplanation(explained, file, stdout.columns)}\n`,
   );
   return 0;
+}
+
+/** The listed changes of a training, or else its latest result. */
+function foundSoFar({ partial }: ExplanationProgress): readonly string[] {
+  if (!partial) return [];
+  const listed = partial.changes.filter(({ list }) => list);
+  const shown = listed.length > 0 ? listed : partial.changes.slice(-1);
+  return shown.map((change) => plainText(`${changeName(change)}: ${resultText(change, partial)}`));
 }

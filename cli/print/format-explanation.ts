@@ -2,57 +2,94 @@
 import path from 'node:path';
 import stringWidth from 'string-width';
 import { plainText } from '../../driver/plain-text.ts';
-import type { ExplainedPoint, ExplainedPoints } from '../../runtime/api/explanation.ts';
+import type { ExplainedPoint, ExplainedPoints, SourceLine } from '../../runtime/api/explanation.ts';
+import type { ExplainedTraining, ExplainedTrainings } from '../../runtime/api/training-explanation.ts';
 import { BARS_TITLE, type ChangeBar, changeBars } from '../../runtime/report/explanation/change-bars.ts';
-import { cableFacts, limitingCables, shortName, timeText } from '../../runtime/report/explanation/words.ts';
+import { trainingBars } from '../../runtime/report/explanation/training/training-bars.ts';
+import { listed, trainingLimitations } from '../../runtime/report/explanation/training/training-text.ts';
+import { cableFacts, limitingCables, shortName } from '../../runtime/report/explanation/words.ts';
 import { bar } from '../text-charts/draw-bars.ts';
 import { wrapText } from './wrap-text.ts';
 
 const MAX_WIDTH = 110;
 /** Columns for the time and the effect behind a bar. */
 const VALUE_WIDTH = 30;
+/** Columns of the indentation, and of the blanks around a bar. */
+const GAPS = 4;
 const MAX_LISTED = 8;
 
 const withoutBackticks = (text: string): string => plainText(text).replaceAll('`', '');
 
 /** `columns` is the width of a terminal. Without one, paragraphs are not wrapped. */
 export function formatExplanation(
-  { experiment, points, comparison }: ExplainedPoints,
+  explained: ExplainedPoints | ExplainedTrainings,
   file: string,
   columns?: number,
 ): string {
   const width = Math.min(MAX_WIDTH, columns || MAX_WIDTH);
   const paragraph = (text: string): string => wrapText(plainText(text), columns ? width : Infinity).join('\n');
-  const drawBar = createBarPrinter(points.flatMap(changeBars), width);
-  const sections = points.flatMap((one) => [
-    plainText(
-      `${experiment}, point ${one.point}${one.label && ` (${one.label})`}: ${one.algorithm} on ${one.topology}, fidelity ${one.engine}`,
-    ),
-    paragraph(one.text),
-    one.changes.length > 0 && [`${BARS_TITLE}:`, ...changeBars(one).map(drawBar)].join('\n'),
-    listCables(one, file),
-  ]);
-  return [comparison && paragraph(comparison), ...sections].filter(Boolean).join('\n\n');
+  const layout = { file, width, paragraph };
+  const heading = ({ point, label }: ExplainedPoint | ExplainedTraining): string =>
+    plainText(`${explained.experiment}, point ${point}${label && ` (${label})`}`);
+  const sections =
+    'operation' in explained
+      ? explained.points.flatMap((one) => [heading(one), ...trainingSections(one, layout)])
+      : explained.points.flatMap((one) => [
+          heading(one) + plainText(`: ${one.algorithm} on ${one.topology}, fidelity ${one.engine}`),
+          ...collectiveSections(one, explained.points, layout),
+        ]);
+  return [explained.comparison && paragraph(explained.comparison), ...sections].filter(Boolean).join('\n\n');
 }
 
-function createBarPrinter(all: readonly ChangeBar[], width: number): (one: ChangeBar) => string {
+interface Layout {
+  readonly file: string;
+  readonly width: number;
+  paragraph(text: string): string;
+}
+
+function collectiveSections(point: ExplainedPoint, all: readonly ExplainedPoint[], layout: Layout): readonly string[] {
+  const drawBar = createBarPrinter(all.flatMap(changeBars), layout);
+  return [
+    layout.paragraph(point.text),
+    point.changes.length > 0 ? [`${BARS_TITLE}:`, ...changeBars(point).map(drawBar)].join('\n') : '',
+    listCables(point, layout.file),
+  ];
+}
+
+function trainingSections(point: ExplainedTraining, layout: Layout): readonly string[] {
+  const others = listed(point, null).map(({ label }) => label);
+  const unlisted = others.length > 0 ? [`No large and clear gain: ${others.join(', ')}.`] : [];
+  return [
+    layout.paragraph(point.text),
+    ...trainingBars(point).map(({ title, bars }) =>
+      [`${title}:`, ...bars.map(createBarPrinter(bars, layout))].join('\n'),
+    ),
+    [...unlisted, trainingLimitations(point).join(' ')].map(layout.paragraph).join('\n'),
+  ];
+}
+
+function createBarPrinter(all: readonly ChangeBar[], { file, width }: Layout): (one: ChangeBar) => string {
+  const behind = ({ valueText, effect, source }: ChangeBar): string =>
+    plainText(`${valueText}${effect && `, ${effect}`}${placeText(source, file)}`);
   const labelWidth = Math.max(...all.map(({ label }) => stringWidth(withoutBackticks(label))));
-  const scale = Math.max(10, width - labelWidth - VALUE_WIDTH) / Math.max(...all.map(({ time }) => time));
-  return ({ label, time, effect }) => {
-    const name = withoutBackticks(label);
+  const valueWidth = Math.max(VALUE_WIDTH, ...all.map((one) => stringWidth(behind(one)) + GAPS));
+  const scale = Math.max(10, width - labelWidth - valueWidth) / (Math.max(...all.map(({ value }) => value)) || 1);
+  return (one) => {
+    const name = withoutBackticks(one.label);
     const padding = ' '.repeat(labelWidth - stringWidth(name));
-    return `  ${name}${padding} ${bar(scale * time)} ${timeText(time)}${effect && `, ${effect}`}`;
+    return `  ${name}${padding} ${one.value > 0 ? `${bar(scale * one.value)} ` : ''}${behind(one)}`;
   };
 }
+
+const placeText = (source: SourceLine | undefined, file: string): string =>
+  source ? ` (${source.file ? path.join(path.dirname(file), source.file) : file}:${source.line})` : '';
 
 function listCables(point: ExplainedPoint, file: string): string {
   const cables = limitingCables(point);
   if (cables.length === 0) return '';
-  const lines = cables.slice(0, MAX_LISTED).map((cable) => {
-    const { source } = cable;
-    const place = source ? ` (${source.file ? path.join(path.dirname(file), source.file) : file}:${source.line})` : '';
-    return withoutBackticks(`  ${shortName(cable)}: ${cableFacts(cable)}${place}`);
-  });
+  const lines = cables
+    .slice(0, MAX_LISTED)
+    .map((cable) => withoutBackticks(`  ${shortName(cable)}: ${cableFacts(cable)}${placeText(cable.source, file)}`));
   const rest = cables.length > MAX_LISTED ? [`  and ${cables.length - MAX_LISTED} more; --format json lists all`] : [];
   return ['Limiting cables, in their busier direction:', ...lines, ...rest].join('\n');
 }

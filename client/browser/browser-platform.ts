@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import type { LanguageClientOptions, MessageTransports } from 'vscode-languageclient';
 import { askOfPoint, askWorker, createWorkerReader, readStoredInWorker } from '../../browser/ask-workers.ts';
 import { runPointsInWorkers } from '../../browser/run-points.ts';
+import { sweepInWorkers } from '../../browser/sweep-in-workers.ts';
 import type { Task } from '../../browser/tasks.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { LANGUAGE } from '../language-client.ts';
@@ -43,6 +44,7 @@ export function createBrowserPlatform(startWorker: () => Worker): Platform {
     startRedrawing: () => askWorker(startWorker, { task: 'redraw' }),
     startReadingPoints: () => askWorker(startWorker, { task: 'storedPoints' }),
     startDescribing: () => askWorker(startWorker, { task: 'describe' }),
+    withReruns: (_request, signal, use) => use(sweepInWorkers({ startWorker, jobs: JOBS, signal })),
     async askOfPoint(request, question, signal, onProgress) {
       const answer = await askOfPoint(startWorker, experimentOf(request), question, signal, onProgress);
       return 'problem' in answer ? answer : { bytes: new TextEncoder().encode(answer.text) };

@@ -2,13 +2,14 @@
 
 import * as vscode from 'vscode';
 import type { ExplanationProgress } from '../../runtime/api/explanation.ts';
+import { isOperation } from '../../runtime/api/operations.ts';
 import { PLAN_VERSION } from '../../runtime/api/plan.ts';
 import {
   linesOfBodies,
   linesOfTopologies,
   type PointAnswer,
+  type PointDetails,
   type PointQuestion,
-  type SlowReplay,
 } from '../../runtime/api/point-details.ts';
 import { usesTorch } from '../../runtime/api/torch.ts';
 import { withFileAddresses } from '../../runtime/base/files/file-addresses.ts';
@@ -19,6 +20,7 @@ import type { PlannedRun, Platform } from '../platform.ts';
 import type { Results } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import { currentText, runTextUri } from '../runs/run-texts.ts';
+import { rerunDetails } from './rerun-details.ts';
 import { resultsOfPoint } from './results-of-point.ts';
 
 /** Axis values, as in a row of the results. */
@@ -39,7 +41,7 @@ export type AskOfPoint = (
 export function createAskOfPoint(
   runs: Pick<RunController, 'find' | 'history' | 'changedInputs'>,
   language: SynclineLanguage,
-  platform: Pick<Platform, 'askOfPoint'>,
+  platform: Pick<Platform, 'askOfPoint' | 'withReruns'>,
 ): AskOfPoint {
   async function planOf(uri: vscode.Uri) {
     await vscode.workspace.openTextDocument(uri);
@@ -63,13 +65,22 @@ export function createAskOfPoint(
     return { plan, experiment, plugins, bodies: ofText?.planned?.places.bodies };
   }
 
+  async function textOf({ uri, source, view }: Results): Promise<string | undefined> {
+    const { run, file } = view();
+    const past = run === undefined ? undefined : await runs.history.find(run);
+    return past
+      ? (await vscode.workspace.openTextDocument(runTextUri(past.id, file))).getText()
+      : currentText(source ?? uri);
+  }
+
   return async ({ uri, experiment, ...question }, token, onProgress) => {
     if (!vscode.workspace.isTrusted) return { problem: 'Points can be opened only in a trusted workspace.' };
     const { results, axes } = await resultsOfPoint(runs, uri, experiment, question.axes);
     const ran = results && (results.planned ?? (await storedRun(results).catch(() => undefined)));
     if (!ran)
       return { problem: 'These results do not contain the experiment that was run. Run it again to open a point.' };
-    const hasModel = usesTorch(ran.plan.experiments.find(({ name }) => name === ran.experiment));
+    const written = ran.plan.experiments.find(({ name }) => name === ran.experiment);
+    const hasModel = usesTorch(written);
     // The plan has the contents of other inputs, or their hash.
     const code = runs
       .changedInputs(results)
@@ -79,14 +90,24 @@ export function createAskOfPoint(
       return { problem: `The ${what} ${code.path} has changed since the run. Run again to replay a point.` };
     }
     // Python alone takes seconds to start.
-    if (hasModel && question.replay === 'ifQuick')
-      return { bytes: new TextEncoder().encode(JSON.stringify({ kind: 'slow' } satisfies SlowReplay)) };
+    if (hasModel && question.replay === 'ifQuick') return answerOf({ kind: 'slow' });
     const { bodies, ...run } = ran;
     const lines = { lines: linesOfBodies(bodies), topologyLines: linesOfTopologies(bodies) };
     const abort = new AbortController();
     const listener = token?.onCancellationRequested(() => abort.abort());
-    return platform
-      .askOfPoint(run, { ...question, axes, ...lines }, abort.signal, onProgress)
-      .finally(() => listener?.dispose());
+    if (token?.isCancellationRequested) abort.abort();
+    try {
+      const answer = await platform.askOfPoint(run, { ...question, axes, ...lines }, abort.signal, onProgress);
+      if ('problem' in answer || !question.explains || !written || !isOperation('train', written.run)) return answer;
+      const plan = JSON.parse(new TextDecoder().decode(answer.bytes));
+      const text = await textOf(results).catch(() => undefined);
+      return await platform
+        .withReruns(run, abort.signal, (sweep) => rerunDetails(written, plan, { run: sweep, text, onProgress }))
+        .then(answerOf, ({ message }: Error) => ({ problem: message }));
+    } finally {
+      listener?.dispose();
+    }
   };
 }
+
+const answerOf = (details: PointDetails): PointAnswer => ({ bytes: new TextEncoder().encode(JSON.stringify(details)) });

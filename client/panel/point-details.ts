@@ -43,8 +43,9 @@ export function registerPointDetails(
       axes: PlaceOfPoint,
       token?: vscode.CancellationToken,
       onProgress?: (progress: ExplanationProgress) => void,
+      replay?: Replay,
     ): Promise<PointDetails> =>
-      detailsIn(await ask({ uri, experiment, axes, explains: 'withNetwork' }, token, onProgress)),
+      detailsIn(await ask({ uri, experiment, axes, explains: 'withNetwork', replay }, token, onProgress)),
   );
   return vscode.Disposable.from(details, explain);
 }

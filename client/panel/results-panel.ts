@@ -117,7 +117,7 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
       const point = [options.source, options.experiment, axes];
       const onProgress = (progress: ExplanationProgress): void => post({ type: 'pointProgress', nth, progress });
       const asking = explains
-        ? vscode.commands.executeCommand<PointDetails>(EXPLAIN_COMMAND, ...point, replaying.token, onProgress)
+        ? vscode.commands.executeCommand<PointDetails>(EXPLAIN_COMMAND, ...point, replaying.token, onProgress, replay)
         : vscode.commands.executeCommand<PointDetails>(DETAILS_COMMAND, ...point, replay, replaying.token);
       void asking.then((details) => post({ type: 'details', nth, details }));
     } else if (message.type === 'drawChart') {

@@ -1,4 +1,4 @@
-/** Shows the `link` statement of a cable that an explanation names. */
+/** Shows the `link` statement of a cable, or the setting, that an explanation names. */
 import * as vscode from 'vscode';
 import { findAbove } from '../history/find-above.ts';
 import type { FromPanel } from '../messages.ts';

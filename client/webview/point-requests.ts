@@ -8,7 +8,8 @@ type OnAnswer = (details: PointDetails) => void;
 type OnProgress = (progress: ExplanationProgress) => void;
 
 export interface PointRequests {
-  ask(question: Question, onAnswer: OnAnswer, onProgress?: OnProgress): void;
+  /** `onDrop` is called if the request is cancelled or replaced. */
+  ask(question: Question, onAnswer: OnAnswer, onProgress?: OnProgress, onDrop?: () => void): void;
   receive(message: Extract<ToPanel, { type: 'details' | 'pointProgress' }>): void;
   cancel(): void;
   isWaiting(): boolean;
@@ -16,10 +17,13 @@ export interface PointRequests {
 
 export function createPointRequests(post: (message: FromPanel) => void): PointRequests {
   let nth = 0;
-  let waiting: { readonly onAnswer: OnAnswer; readonly onProgress?: OnProgress } | undefined;
+  let waiting:
+    | { readonly onAnswer: OnAnswer; readonly onProgress?: OnProgress; readonly onDrop?: () => void }
+    | undefined;
   return {
-    ask(question, onAnswer, onProgress) {
-      waiting = { onAnswer, onProgress };
+    ask(question, onAnswer, onProgress, onDrop) {
+      waiting?.onDrop?.();
+      waiting = { onAnswer, onProgress, onDrop };
       post({ type: 'details', nth: ++nth, ...question });
     },
     receive(message) {
@@ -31,6 +35,7 @@ export function createPointRequests(post: (message: FromPanel) => void): PointRe
     },
     cancel() {
       if (waiting) post({ type: 'closePoint' });
+      waiting?.onDrop?.();
       waiting = undefined;
     },
     isWaiting: () => waiting !== undefined,

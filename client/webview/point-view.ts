@@ -5,8 +5,10 @@ import { hasSeeds } from '../../runtime/charts/tables/seed-means.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
 import { element } from './element.ts';
 import type { CollectiveHost, CollectiveView } from './explanation/collective-view.ts';
-import { loadCollectiveView } from './explanation/load-collective-view.ts';
+import { loadExplanationViews } from './explanation/load-explanation-views.ts';
 import type { OpenedPoint } from './explanation/opened-point.ts';
+import type { TrainingView } from './explanation/training-view.ts';
+import { keepUnits } from './keep-units.ts';
 import { isOtherRun } from './other-run.ts';
 import { createPointCurves } from './point-curves.ts';
 import { createPointRequests, type PointRequests } from './point-requests.ts';
@@ -18,7 +20,7 @@ import { createTrainingTimeline } from './timeline/training-timeline.ts';
 
 export interface PointView {
   readonly element: HTMLElement;
-  /** Requests the details of the run in this row. With Ctrl, Cmd or Shift, a collective opens beside the open one. */
+  /** Requests the details of the run in this row. With Ctrl, Cmd or Shift, it opens beside the open one. */
   open(row: Row): void;
   receive: PointRequests['receive'];
   /** To be called with every view. After another run, the open point shows the new result, or closes if there is none. */
@@ -30,28 +32,22 @@ export interface PointView {
 
 export function createPointView(post: (message: FromPanel) => void): PointView {
   const heading = element('h2');
-  const title = element('p', { class: 'detail' });
+  const title = element('p', { class: 'detail point-title' });
   const save = element('button', { type: 'button', class: 'action', hidden: true }, 'Save');
   const debug = element('button', { type: 'button', class: 'action', hidden: true }, 'Debug');
   const closer = element('button', { type: 'button', class: 'action' }, 'Close');
   const replay = element('button', { type: 'button', class: 'action', hidden: true });
   const seeds = element('select', { 'aria-label': 'Seed of this point', hidden: true });
   const message = element('p', { class: 'point-message', role: 'status' });
+  const explanation = element('div');
   const content = element('div');
   const curves = createPointCurves();
   const root = element(
     'section',
     { class: 'card point', hidden: true },
-    element(
-      'div',
-      { class: 'timeline-head' },
-      element('div', { class: 'titles' }, heading, title),
-      seeds,
-      replay,
-      debug,
-      save,
-      closer,
-    ),
+    element('div', { class: 'timeline-head' }, heading, seeds, replay, debug, save, closer),
+    title,
+    explanation,
     message,
     content,
     curves.element,
@@ -64,13 +60,14 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   const requests = createPointRequests(post);
   const isAdding = followSelectionKeys();
   let collective: CollectiveView | undefined;
+  let training: TrainingView | undefined;
   const host: CollectiveHost = {
     requests,
     post,
-    report: () => view?.report ?? { rows: [], axes: [] },
+    report: () => view?.report ?? { rows: [], axes: [], metrics: [] },
     onCompare: compareWith,
   };
-  /** The open point, once it is known to be a collective, and the row beside it. */
+  /** The open point, once it is known to be a collective or a finished training, and the row beside it. */
   let opened: OpenedPoint | undefined;
   let rival: Row | undefined;
   /** Whether the user has opened the point, and has not seen its details yet. */
@@ -92,7 +89,10 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   replay.addEventListener('click', () => {
     replay.hidden = true;
     message.textContent = 'Replaying this point; Close cancels it.';
-    ask(nextReplay);
+    ask(nextReplay, () => {
+      replay.hidden = false;
+      message.textContent = '';
+    });
   });
 
   /** Replaces the drawing by a sentence, and drops the answers that are under way. */
@@ -104,6 +104,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     timeline = undefined;
     title.textContent = '';
     save.hidden = replay.hidden = true;
+    explanation.replaceChildren();
     content.replaceChildren();
     message.textContent = text;
   }
@@ -119,7 +120,8 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
 
   function compareWith(row: Row | undefined): void {
     rival = row && !isOpen(row) ? row : undefined;
-    if (opened) collective?.show(rival ? [opened, { axes: axesOf(rival), name: '' }] : [opened]);
+    const shown = opened?.timeline ? collective : training;
+    if (opened) shown?.show(rival ? [opened, { axes: axesOf(rival), name: '' }] : [opened]);
   }
 
   function begin(row: Row): void {
@@ -128,7 +130,8 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     shouldReveal = true;
     isStale = false;
     root.hidden = false;
-    heading.textContent = placeOfRow(row, columns) || 'The only point';
+    heading.textContent = keepUnits(placeOfRow(row, columns)) || 'The only point';
+    heading.title = heading.textContent;
     debug.hidden = !view?.canDebug;
     listSeeds();
     say('Opening this point ...');
@@ -152,12 +155,12 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   const isOpen = (row: Row): boolean =>
     (view?.report?.axes ?? []).every(({ name }) => (row[name] ?? null) === axes?.[name]);
 
-  function ask(how?: Replay): void {
+  function ask(how?: Replay, onDrop?: () => void): void {
     if (!axes) return;
     isGrowing =
       !view?.report?.rows.some(isOpen) &&
       view?.report?.unfinished?.some((run) => run.state === 'running' && isOpen(run.axes)) === true;
-    requests.ask({ axes, ...(how && { replay: how }) }, answer);
+    requests.ask({ axes, ...(how && { replay: how }) }, answer, undefined, onDrop);
   }
 
   function offerReplay(label: string, how: Replay): void {
@@ -168,13 +171,14 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
 
   function draw(details: PointDetails): void {
     message.textContent = '';
+    if (details.kind === 'slow' || details.kind === 'training') void offerExplanation();
     if (details.kind === 'slow') {
       const missing = curves.element.hidden ? 'These results have no curves of this point. ' : '';
       const duration = details.duration ?? 'as long as its run';
       message.textContent = `${missing}A replay trains the point again, which takes ${duration}.`;
       offerReplay('Start the replay', 'always');
     } else if (details.kind === 'timeline') {
-      title.textContent = details.title;
+      title.textContent = keepUnits(details.title);
       save.hidden = details.bars.name !== undefined;
       if (details.nMessages === undefined) {
         timeline = createTimelineChart(details);
@@ -190,14 +194,25 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     const point = axes && { axes, name: '', timeline: details };
     const reveals = shouldReveal;
     opened = point;
-    const create = await loadCollectiveView();
+    const views = await loadExplanationViews();
     if (opened !== point) return;
-    if (!create) return say('The view of this point could not be loaded. Open it again.');
-    collective ??= create(host);
+    if (!views) return say('The view of this point could not be loaded. Open it again.');
+    collective ??= views.createCollectiveView(host);
     timeline = collective;
     content.replaceChildren(collective.element);
     compareWith(rival);
     if (reveals) root.scrollIntoView({ block: 'start' });
+  }
+
+  async function offerExplanation(): Promise<void> {
+    if (opened || !axes || !view?.report?.rows.some(isOpen)) return;
+    const point = { axes, name: '' };
+    opened = point;
+    const views = await loadExplanationViews();
+    if (opened !== point || !views) return;
+    training ??= views.createTrainingView(host);
+    explanation.replaceChildren(training.element);
+    compareWith(rival);
   }
 
   function drawTraining(details: TrainingCharts): void {
@@ -207,7 +222,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
       message.textContent = difference;
       return;
     }
-    title.textContent = details.title;
+    title.textContent = keepUnits(details.title);
     curves.show(charts);
     if (charts.length === 0 && !timelines) message.textContent = 'No metric of this run has changed from step to step.';
     if (canReplay)

@@ -80,7 +80,7 @@ def explain(
     plugins: Plugins = (),
     **values: Any,
 ) -> Dict[str, Any]:
-    """Finds what limits a point of a collective, or why one of two points is slower.
+    """Finds what limits a point of a collective or a training, or why one of two points is slower.
 
     `point` is an index in the sweep, from 0, or a pair of them. Returns the object of `syncline explain --format json`.
     """

@@ -1,5 +1,6 @@
 /** Why a collective takes its time: the same run, repeated with one thing changed. Plain JSON in s, B and B/s. */
 import type { AxisValue } from './run.ts';
+import type { TrainingExplanation } from './training-explanation.ts';
 
 /** For one point, including its own run. */
 export const MAX_SIMULATIONS = 12;
@@ -102,6 +103,8 @@ export type UntriedChange =
 export interface ExplanationProgress {
   readonly done: number;
   readonly total: number;
+  /** For a training: the results so far. */
+  readonly partial?: TrainingExplanation;
 }
 
 /** The result of `syncline explain --format json`, and of `explain` in the library. */

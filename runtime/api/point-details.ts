@@ -7,8 +7,14 @@ import type { NetworkPicture, NetworkPlot, PointKinds, Traffic, TrafficRun } fro
 import type { BodyPlaces } from './plan.ts';
 import type { ChartPoint, ChartSeries, SeriesChartModel } from './report.ts';
 import type { AxisValue, Metrics } from './run.ts';
+import type { TrainingExplanation } from './training-explanation.ts';
 
-export type PointDetails = Timeline | TrainingCharts | SlowReplay | ExplanationDetails | PointProblem;
+export type PointDetails = Timeline | TrainingCharts | SlowReplay | ExplanationDetails | RerunDetails | PointProblem;
+
+export interface RerunDetails {
+  readonly kind: 'trainingExplanation';
+  readonly explanation: TrainingExplanation;
+}
 
 export interface PointProblem {
   readonly kind: 'problem';
@@ -153,7 +159,7 @@ export interface PointQuestion {
   readonly valuesOf?: string;
   /** By the name of an optimizer in the file that was run: the line of each statement of its body. */
   readonly lines?: Readonly<Record<string, readonly number[]>>;
-  /** If present, the answer is `ExplanationDetails`. */
+  /** If present, the answer is `ExplanationDetails`, or the `RerunPlan` of a training. */
   readonly explains?: 'withNetwork' | 'withoutNetwork';
   readonly topologyLines?: TopologyLines;
 }

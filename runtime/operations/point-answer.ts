@@ -20,6 +20,7 @@ import { pointTraffic } from './collective/point-traffic.ts';
 import { valueHistories } from './debug/value-histories.ts';
 import { createExpansion } from './expand.ts';
 import { type ExplainOptions, explainPoint } from './explain/explain-point.ts';
+import { planReruns } from './explain/training/plan-reruns.ts';
 import type { Prepared } from './prepare.ts';
 import { pretrainingTimeline } from './pretrain/pretraining-timeline.ts';
 import { createPointRunner } from './run-point.ts';
@@ -45,7 +46,9 @@ export function pointAnswer(
   const spec = specAt(experiment, axes);
   if (valuesOf !== undefined) return [`${JSON.stringify(bodyValues(experiment, axes, valuesOf, catalog))}\n`];
   if (explains) {
-    if (!isOperation('allreduce', spec)) throw new PointError('only the time of one collective can be explained');
+    if (isOperation('train', spec))
+      return [`${JSON.stringify(planReruns(catalog, experiment, spec, topologyLines))}\n`];
+    if (!isOperation('allreduce', spec)) throw new PointError('only one collective or a training can be explained');
     const explained = explainPoint(catalog, spec, {
       lines: topologyLines,
       isDrawn: explains === 'withNetwork',

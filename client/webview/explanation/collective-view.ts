@@ -12,7 +12,7 @@ import { explanationCard } from './explanation-card.ts';
 import { explanationOf, type OpenedPoint } from './opened-point.ts';
 import { createPointNetworks } from './point-networks.ts';
 import { createPointTimelines } from './point-timelines.ts';
-import { countDifferences, nameBeside, rivalList } from './rival-list.ts';
+import { countDifferences, showRivals } from './rival-list.ts';
 
 export interface CollectiveView {
   readonly element: HTMLElement;
@@ -24,7 +24,7 @@ export interface CollectiveView {
 export interface CollectiveHost {
   readonly requests: PointRequests;
   post(message: FromPanel): void;
-  report(): Pick<ExperimentReport, 'rows' | 'axes'>;
+  report(): Pick<ExperimentReport, 'rows' | 'axes' | 'metrics'>;
   onCompare(rival: Row | undefined): void;
 }
 
@@ -81,7 +81,7 @@ export function createCollectiveView({ requests, post, report, onCompare }: Coll
     });
     comparison.hidden = named.length < 2;
     if (named.length === 2) comparison.replaceChildren(...withBoldNames(comparisonText(named[0], named[1])));
-    const longest = Math.max(...named.flatMap(changeBars).map(({ time }) => time));
+    const longest = Math.max(...named.flatMap(changeBars).map(({ value }) => value));
     cards.replaceChildren(...points.filter(({ explained }) => explained).map((point) => cardOf(point, longest)));
     networks.show(points);
     timelines.highlight();
@@ -109,11 +109,7 @@ export function createCollectiveView({ requests, post, report, onCompare }: Coll
     show(next) {
       requests.cancel();
       points = next;
-      for (const [index, point] of points.entries())
-        point.name = points.length > 1 ? nameBeside(point.axes, points[1 - index].axes, report().axes) : '';
-      const hadFocus = rivals.contains(document.activeElement);
-      rivals.replaceChildren(rivalList(report(), points[0].axes, points[1]?.axes, onCompare) ?? '');
-      if (hadFocus) rivals.querySelector('select')?.focus();
+      showRivals(rivals, report(), points, onCompare);
       timelines.show(points);
       drawExplanations();
       requestNext();

@@ -1,4 +1,4 @@
-/** What the panel knows about an opened point of a collective. */
+/** What the panel knows about an opened point of a collective or a training. */
 import type { Explanation } from '../../../runtime/api/explanation.ts';
 import type { PointDetails } from '../../../runtime/api/point-details.ts';
 import type { Row } from '../table/row-of-point.ts';

@@ -4,6 +4,7 @@ import { cellText } from '../../../runtime/charts/tables/seed-means.ts';
 import { type AxisText, distinctName } from '../../../runtime/report/explanation/comparison-text.ts';
 import { element } from '../element.ts';
 import type { Row } from '../table/row-of-point.ts';
+import type { OpenedPoint } from './opened-point.ts';
 
 const MAX_OFFERED = 100;
 
@@ -12,7 +13,21 @@ type Axes = ExperimentReport['axes'];
 export const countDifferences = (a: Row, b: Row, axes: Axes): number =>
   axes.filter(({ name }) => (a[name] ?? null) !== (b[name] ?? null)).length;
 
-export function nameBeside(own: Row, other: Row, axes: Axes): string {
+/** Names the points, and puts the list into `container`. */
+export function showRivals(
+  container: HTMLElement,
+  report: Pick<ExperimentReport, 'rows' | 'axes'>,
+  points: readonly OpenedPoint[],
+  onChoose: (rival: Row | undefined) => void,
+): void {
+  for (const [index, point] of points.entries())
+    point.name = points.length > 1 ? nameBeside(point.axes, points[1 - index].axes, report.axes) : '';
+  const hadFocus = container.contains(document.activeElement);
+  container.replaceChildren(rivalList(report, points[0].axes, points[1]?.axes, onChoose) ?? '');
+  if (hadFocus) container.querySelector('select')?.focus();
+}
+
+function nameBeside(own: Row, other: Row, axes: Axes): string {
   const textsOf = (row: Row): readonly AxisText[] =>
     axes.map((axis) => ({
       name: axis.name,
@@ -23,7 +38,7 @@ export function nameBeside(own: Row, other: Row, axes: Axes): string {
 }
 
 /** Offers the points that differ least from `open` first. `undefined` if there is no other point. */
-export function rivalList(
+function rivalList(
   { rows, axes }: Pick<ExperimentReport, 'rows' | 'axes'>,
   open: Row,
   rival: Row | undefined,

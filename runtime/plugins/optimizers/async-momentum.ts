@@ -59,6 +59,7 @@ optimizer delayedMomentum(lr: positive, momentum: fraction = 0.9, delay: count) 
     momentum: MOMENTUM_PARAM,
     delay: {
       kind: 'count',
+      neutral: 0,
       max: 100_000,
       doc: 'Staleness of every gradient in steps: it is computed at the iterate from this many steps earlier.',
       suggestions: ['0', '10', '30'],

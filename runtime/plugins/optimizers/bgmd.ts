@@ -116,6 +116,7 @@ optimizer blockMedianOwn(lr: positive, share: fraction = 0.1, aggregator: aggreg
     lr: LR_PARAM,
     share: {
       kind: 'fraction',
+      neutral: 1,
       exclusiveMin: true,
       min: 0,
       doc: 'Fraction of the coordinates in the block (at least one coordinate); the authors mostly use 10%, and 20% if 40% of the workers add noise.',

@@ -38,6 +38,7 @@ blocks of rows and columns together, and send 32 of 64 x 64 numbers (0.8 %); her
     lr: { ...LR_PARAM, doc: 'Step size (learning rate): the length of a step in each coordinate.' },
     share: {
       ...SHARE_PARAM,
+      neutral: 1,
       doc: 'Fraction of the frequencies of each chunk that is sent, at least one.',
       default: 0.0625,
     },

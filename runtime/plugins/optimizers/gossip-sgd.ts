@@ -53,7 +53,8 @@ sum W_vw (c_w - c_v)\`. Unbiased compressors are scaled down to the smallest err
 workers do not reach consensus.
 
 **Corrupted neighbours** With an aggregator such as \`workers(8, aggregator: median)\`, it combines the iterates of a worker and its neighbours
-instead of W, as in BRIDGE. With \`centeredClipping(center: zero)\`, this is ClippedGossip.
+instead of W, as in BRIDGE. With \`centeredClipping(center: zero)\`, this is ClippedGossip. All neighbours then have equal weights, so
+workers with more neighbours count more. With unequal data, even \`trimmedMean(0)\` ends away from the common minimum.
 
 **mixingRate** is the largest absolute eigenvalue of W except 1: without gradients, the differences between workers decrease by this
 factor per round. For a ring of n workers, it is \`(1 + 2 cos(2 pi / n)) / 3\`.

@@ -47,7 +47,12 @@ e_v + x - x_v\`. Of each \`chunk\` of \`e_v\` it sends the largest \`share\`, ro
       suggestions: ['adamw(lr: 1e-3)', 'sgd(lr: 0.1)'],
     },
     period: { ...PERIOD_PARAM, default: 30, suggestions: ['15', '30', '100'] },
-    share: { ...SHARE_PARAM, doc: 'Fraction of each chunk that is sent, at least one coordinate.', default: 0.03125 },
+    share: {
+      ...SHARE_PARAM,
+      neutral: 1,
+      doc: 'Fraction of each chunk that is sent, at least one coordinate.',
+      default: 0.03125,
+    },
     outerLr: {
       kind: 'positive',
       doc: 'Outer learning rate: the factor on the mean of what the workers sent.',

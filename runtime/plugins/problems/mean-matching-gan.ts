@@ -50,6 +50,7 @@ sqrt(batch)\`.
     },
     batch: {
       kind: 'count',
+      tuning: 'more',
       min: 1,
       doc: 'Number of real samples per gradient; the number of generated samples is the same.',
       default: 200,

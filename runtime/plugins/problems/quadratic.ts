@@ -60,6 +60,7 @@ constant, so the metrics stay those of f. Use them to test a method: equal worke
     },
     noise: {
       kind: 'real',
+      tuning: 'less',
       min: 0,
       doc: 'Standard deviation of the normal noise in each coordinate of the gradient; 0 makes the run deterministic.',
       default: 0,
@@ -76,6 +77,7 @@ constant, so the metrics stay those of f. Use them to test a method: equal worke
     },
     minimumSpread: {
       kind: 'real',
+      neutral: 0,
       min: 0,
       optional: true,
       isAdded: true,
@@ -84,6 +86,7 @@ constant, so the metrics stay those of f. Use them to test a method: equal worke
     },
     curvatureSpread: {
       kind: 'fraction',
+      neutral: 0,
       optional: true,
       isAdded: true,
       doc: 'Gives each worker its own curvatures, which differ from their mean by up to this fraction.',

@@ -96,6 +96,7 @@ samples still have the density q.
     },
     batch: {
       kind: 'count',
+      tuning: 'more',
       doc: 'Samples per gradient; 0 uses the exact expectation over points and labels, without randomness.',
       default: 1,
       suggestions: ['0', '1', '8'],

@@ -38,6 +38,7 @@ latencies of the library.
     ...CABLE_PARAMS,
     speed: {
       kind: 'fraction',
+      neutral: 1,
       doc: 'Fraction of its bandwidth that the cable keeps; 0 is a broken cable.',
       default: 0,
       suggestions: ['0', '10%'],

@@ -98,6 +98,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
     },
     aggregator: {
       kind: 'kind',
+      neutral: 'mean',
       of: 'aggregator',
       doc: 'The rule that combines the gradients of all workers into one.',
       default: 'mean',
@@ -106,6 +107,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
       knownAs: ['Byzantine workers'],
       calledElsewhere: ['malicious', 'attackers', 'adversaries', 'byzantine'],
       kind: 'fraction',
+      neutral: 0,
       fractionOf: 'count',
       doc: 'Fraction of the workers that are corrupted, rounded down to whole workers. They are the first ones, as stragglers are by default; `attack` says what they send.',
       default: 0,
@@ -120,17 +122,20 @@ without compression. The times of the slowest of n workers, of backup workers, o
     compressor: {
       calledElsewhere: ['compression'],
       kind: 'kind',
+      neutral: NO_COMPRESSOR,
       of: 'compressor',
       doc: 'How each worker compresses its gradient before it sends it.',
       default: NO_COMPRESSOR,
     },
     errorFeedback: {
       kind: 'boolean',
+      neutral: true,
       doc: 'Whether each worker adds the compression error to its next gradient. Biased compressors need it.',
       default: false,
     },
     delay: {
       kind: 'kind',
+      neutral: 'noDelay',
       of: 'delay',
       doc: 'Delay of the gradients in steps, drawn for every step and worker.',
       default: 'noDelay',
@@ -146,6 +151,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
     },
     jitter: {
       kind: 'real',
+      neutral: 0,
       min: 0,
       doc: 'Mean relative delay of a gradient: it takes `computeTime * (1 + x)`, where x is exponential with this mean.',
       default: 0,
@@ -153,6 +159,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
     },
     stragglers: {
       kind: 'count',
+      neutral: 0,
       doc: 'Number of stragglers (slow workers), at most `count`.',
       default: 0,
       suggestions: ['1'],
@@ -176,12 +183,14 @@ without compression. The times of the slowest of n workers, of backup workers, o
     },
     barrier: {
       kind: 'kind',
+      neutral: 'synchronous',
       of: 'barrier',
       doc: 'Which workers a step waits for.',
       default: 'synchronous',
     },
     serverTime: {
       kind: 'time',
+      neutral: 0,
       or: 'law',
       doc: 'Time that the server of asynchronous workers needs for one gradient.',
       default: 0,
@@ -202,6 +211,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
     },
     compressionTime: {
       kind: 'time',
+      neutral: 0,
       doc: 'Time that a worker needs to compress a whole gradient, or a change of its iterate, and to decompress the result. By default it follows from the size in `gradient` and the published speed of the compressor. Uncompressed gradients take no time.',
       optional: true,
       suggestions: ['1 ms'],
@@ -216,6 +226,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
     timeToFailure: {
       knownAs: ['MTBF', 'MTTF'],
       kind: 'time',
+      neutral: 0,
       doc: 'Mean time between failures (MTBF) of a worker, with an exponential distribution; 0 for no failures.',
       default: 0,
       suggestions: ['50000 h'],
@@ -240,12 +251,14 @@ without compression. The times of the slowest of n workers, of backup workers, o
     },
     checkpointTime: {
       kind: 'time',
+      neutral: 0,
       doc: 'Time to save a checkpoint on all workers.',
       default: 0,
       suggestions: ['10 s'],
     },
     reachedBandwidth: {
       kind: 'fraction',
+      neutral: 1,
       doc: 'Fraction of the nominal network bandwidth that is achieved in training; measured values range from 25 to 99%.',
       default: 1,
       min: 0.001,

@@ -1,9 +1,18 @@
-/** The sentence of a training's answer that names its busiest link, or warns that a link was overloaded. */
+/** The sentences of a training's answer on where its time goes: the shares of a step, and a busy or overloaded link. */
+
+import type { Note } from '../../api/note.ts';
 import type { Answer, ExperimentReport } from '../../api/report.ts';
 import type { RunRecord, SummaryRecord } from '../../api/run.ts';
 import { composeAnswer, sentencesOf, withSentences } from '../../base/notes/answer.ts';
 import { descriptionNote, warningNote } from '../../base/notes/note.ts';
-import { formatNumber } from '../../base/units/format.ts';
+import {
+  BUSY,
+  busyLinkText,
+  sharesOf,
+  sharesText,
+  timeFactors,
+  totalTime,
+} from '../explanation/training/time-factors.ts';
 import type { FinishedPoint } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { withPoint } from './fabric-answer.ts';
@@ -11,8 +20,34 @@ import { withPoint } from './fabric-answer.ts';
 const severityOf = ({ busiestLink }: SummaryRecord): number =>
   busiestLink?.isOverloaded ? Infinity : (busiestLink?.utilization ?? 0);
 
+export function withTimeShares(
+  answer: Answer | undefined,
+  results: Results,
+  points: readonly FinishedPoint[],
+): Answer | undefined {
+  const shares = sharesNote(results, points);
+  return withBusiestLink(shares ? withSentences(answer, [shares]) : answer, results, points);
+}
+
+/** Of the slowest point, unless its steps consist of one activity. */
+function sharesNote(results: Results, points: readonly FinishedPoint[]): Note | undefined {
+  const timed = points.flatMap((point) => {
+    const factors = timeFactors(point.runs.map(({ metrics }) => metrics));
+    return factors ? [{ point, factors }] : [];
+  });
+  if (timed.length === 0) return undefined;
+  const { point, factors } = timed.reduce((a, b) => (totalTime(b.factors) > totalTime(a.factors) ? b : a));
+  const shares = sharesOf(factors);
+  if (shares.length === 1 && (shares[0][0] === 'computing' || factors.computing === 0)) return undefined;
+  return descriptionNote(
+    'time/shares',
+    sharesText(factors, withPoint(point, results, points)),
+    Object.fromEntries(shares),
+  );
+}
+
 /** Of all runs, it takes the one with the highest utilization. */
-export function withBusiestLink(
+function withBusiestLink(
   answer: Answer | undefined,
   results: Results,
   points: readonly FinishedPoint[],
@@ -26,7 +61,8 @@ export function withBusiestLink(
   const seed = point.runs.length > 1 ? ` at seed ${results.seed + run.repeat}` : '';
   const where = `${withPoint(point, results, points)}${seed}`;
   if (isOverloaded) return withWarning(answer, name, where);
-  const sentence = `The busiest link is ${name}, busy for ${formatNumber(100 * utilization, 3)} % of the time${where}.`;
+  if (utilization < BUSY) return answer;
+  const sentence = busyLinkText(run.busiestLink, where);
   return withSentences(answer, [descriptionNote('link/busiest', sentence, { link: name, utilization })]);
 }
 

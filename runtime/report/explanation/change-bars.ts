@@ -1,23 +1,27 @@
 /** The bar chart of an explanation: the time of the run, its time after each change, and the lower bound. */
-import { type Change, type Explanation, isCableChange } from '../../api/explanation.ts';
-import { NOTICEABLE, percentText, SETTING_WORDS, setName, shortName } from './words.ts';
+import { type Change, type Explanation, isCableChange, type SourceLine } from '../../api/explanation.ts';
+import { NOTICEABLE, percentText, SETTING_WORDS, setName, shortName, timeText } from './words.ts';
 
 export const BARS_TITLE = 'Each change alone; gains do not add up';
 
 export interface ChangeBar {
   /** Names are in backticks. */
   readonly label: string;
-  readonly time: number;
+  /** The length of the bar. */
+  readonly value: number;
+  readonly valueText: string;
   /** `saves 50 %`; empty if the bar is no change. */
   readonly effect: string;
   readonly role: 'reference' | 'cause' | 'change' | 'slower';
+  readonly source?: SourceLine;
 }
 
 export function changeBars(explanation: Explanation): readonly ChangeBar[] {
   const { time, lowerBound, changes } = explanation;
   const reference = (label: string, value: number): ChangeBar => ({
     label,
-    time: value,
+    value,
+    valueText: timeText(value),
     effect: '',
     role: 'reference',
   });
@@ -25,7 +29,8 @@ export function changeBars(explanation: Explanation): readonly ChangeBar[] {
     reference('unchanged', time),
     ...changes.map((change) => ({
       label: labelOf(change, explanation),
-      time: change.time,
+      value: change.time,
+      valueText: timeText(change.time),
       effect: effectOf(change),
       role: roleOf(change),
     })),

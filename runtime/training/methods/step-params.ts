@@ -9,12 +9,14 @@ import { formatBelow, formatRounded } from '../../base/text/format-rounded.ts';
 export const LR_PARAM = {
   knownAs: ['learning rate'],
   kind: 'positive',
+  tuning: 'rate',
   doc: 'Learning rate (step size): the factor on the gradient.',
   suggestions: ['0.1', '0.01', '0.001'],
 } as const satisfies Params[string];
 
 export const MOMENTUM_PARAM = {
   kind: 'fraction',
+  tuning: 'decay',
   doc:
     'Momentum: the fraction of the last step that is added to the next one, below 1. In ' +
     'total, a gradient moves the iterate by lr / (1 - momentum) times itself.',
@@ -24,6 +26,7 @@ export const MOMENTUM_PARAM = {
 
 export const WEIGHT_DECAY_PARAM = {
   kind: 'real',
+  neutral: 0,
   min: 0,
   doc: 'Coupled L2 decay: `weightDecay` times the iterate is added to the gradient, before momentum and step size. AdamW differs: its decay is decoupled.',
   default: 0,

@@ -9,6 +9,7 @@ export const MOMENT_PARAMS = {
   beta1: {
     knownAs: ['b1 (Optax)'],
     kind: 'fraction',
+    tuning: 'decay',
     doc: 'Decay rate of the first moment (the moving average of gradients), below 1.',
     default: 0.9,
     suggestions: ['0', '0.9'],

@@ -20,12 +20,14 @@ export const SAMPLING_PARAMS = {
   batch: {
     knownAs: ['batch size'],
     kind: 'count',
+    tuning: 'more',
     doc: 'Samples per gradient, drawn with replacement; 0 uses all samples, without randomness.',
     default: 0,
     suggestions: ['0', '1', '8', '32'],
   },
   split: {
     kind: 'choice',
+    neutral: 'shared',
     doc: 'How samples are distributed over the workers.',
     default: 'shared',
     choices: SPLITS,

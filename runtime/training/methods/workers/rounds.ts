@@ -11,6 +11,7 @@ export type Period = number | BoundKind<ScheduleDescriptor>;
 export const PERIOD_PARAM = {
   knownAs: ['local steps', 'inner steps'],
   kind: 'count',
+  neutral: 1,
   or: 'schedule',
   min: 1,
   doc: 'Steps between two averages. A schedule can change this during the run: its value at the start of a round is the number of steps in it.',
@@ -20,6 +21,7 @@ export const PERIOD_PARAM = {
 export const PARTICIPATION_PARAM = {
   knownAs: ['client fraction'],
   kind: 'fraction',
+  neutral: 1,
   min: 0,
   exclusiveMin: true,
   doc: 'Fraction of the workers that take part in a round, drawn again for each one. The others wait and send nothing.',

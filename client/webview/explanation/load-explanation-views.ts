@@ -1,22 +1,26 @@
-/** Loads the view of opened collectives on demand, so that its code does not delay the first chart. */
+/** Loads the views of explanations on demand, so that their code does not delay the first chart. */
 import { element } from '../element.ts';
 import type { createCollectiveView } from './collective-view.ts';
+import type { createTrainingView } from './training-view.ts';
 
-type Factory = typeof createCollectiveView;
+interface Factories {
+  readonly createCollectiveView: typeof createCollectiveView;
+  readonly createTrainingView: typeof createTrainingView;
+}
 
 declare global {
   interface Window {
-    createCollectiveView?: Factory;
+    explanationViews?: Factories;
   }
 }
 
 const panelScript = (document.currentScript as HTMLScriptElement | null)?.src;
 
 /** Resolves with `undefined` if the script cannot be loaded. */
-export function loadCollectiveView(): Promise<Factory | undefined> {
+export function loadExplanationViews(): Promise<Factories | undefined> {
   return new Promise((resolve) => {
-    const finish = (): void => resolve(window.createCollectiveView);
-    if (window.createCollectiveView) return finish();
+    const finish = (): void => resolve(window.explanationViews);
+    if (window.explanationViews) return finish();
     const script = element('script', { src: new URL('explanation.js', panelScript).href });
     script.addEventListener('load', finish);
     script.addEventListener('error', finish);

@@ -1,0 +1,135 @@
+/** One or two opened points of a training: where their time goes, and on request which changes help. */
+import type { ExplanationProgress } from '../../../runtime/api/explanation.ts';
+import type { PointDetails } from '../../../runtime/api/point-details.ts';
+import { MAX_RERUNS, type TrainingExplanation } from '../../../runtime/api/training-explanation.ts';
+import {
+  FACTOR_METRICS,
+  factorsComparison,
+  type NamedFactors,
+  sharesText,
+  timeFactors,
+} from '../../../runtime/report/explanation/training/time-factors.ts';
+import { gapText } from '../../../runtime/report/explanation/training/training-text.ts';
+import { element } from '../element.ts';
+import type { CollectiveHost, CollectiveView } from './collective-view.ts';
+import { paragraph } from './explanation-parts.ts';
+import type { OpenedPoint } from './opened-point.ts';
+import { countDifferences, showRivals } from './rival-list.ts';
+import { trainingCard } from './training-card.ts';
+
+export type TrainingView = Pick<CollectiveView, 'element' | 'show'>;
+
+const rerunsOf = ({ explained }: OpenedPoint): TrainingExplanation | undefined =>
+  explained?.kind === 'trainingExplanation' ? explained.explanation : undefined;
+
+export function createTrainingView(host: CollectiveHost): TrainingView {
+  const { requests, post, report } = host;
+  let points: readonly OpenedPoint[] = [];
+  let state: 'idle' | 'asking' | 'running' = 'idle';
+  /** Whether the user has agreed to train the PyTorch models of these points. */
+  let isConfirmed = false;
+  const partial = new WeakMap<OpenedPoint, TrainingExplanation>();
+  const rivals = element('div');
+  const summary = element('div');
+  const toggle = element('button', { type: 'button', class: 'action' });
+  const status = element('span', { class: 'detail', role: 'status' });
+  const bar = element('progress', { 'aria-label': 'Runs', max: MAX_RERUNS });
+  const controls = element('div', { class: 'explaining rerunning' }, toggle, status, bar);
+  const cards = element('div', { class: 'explanations' });
+  toggle.addEventListener('click', () => {
+    if (state === 'running') return requests.cancel();
+    isConfirmed ||= state === 'asking';
+    requestNext();
+  });
+
+  function enter(next: typeof state): void {
+    state = next;
+    const limit = `at most ${MAX_RERUNS * points.filter((point) => !rerunsOf(point)).length} runs`;
+    [toggle.textContent, status.textContent] = {
+      idle: ['Explain', `Tries one setting at a time, in ${limit}.`],
+      asking: ['Start the runs', `This trains your PyTorch model again: ${limit}, each about as long as this one.`],
+      running: ['Cancel', `Starting ${limit} ...`],
+    }[state];
+    bar.hidden = state !== 'running';
+    bar.removeAttribute('value');
+    controls.hidden = points.every(rerunsOf);
+    draw();
+  }
+
+  function requestNext(): void {
+    const point = points.find((one) => !rerunsOf(one));
+    if (point) request(point);
+    else enter('idle');
+  }
+
+  function request(point: OpenedPoint): void {
+    point.explained = undefined;
+    const onAnswer = (details: PointDetails): void => {
+      point.explained = details;
+      if (rerunsOf(point)) requestNext();
+      else enter(details.kind === 'slow' ? 'asking' : 'idle');
+    };
+    const onProgress = ({ done, total, partial: soFar }: ExplanationProgress): void => {
+      status.textContent = `${done} of at most ${total} runs${point.name && ` of ${point.name}`}`;
+      bar.value = done;
+      if (soFar) partial.set(point, soFar);
+      draw();
+    };
+    const replay = isConfirmed ? 'always' : 'ifQuick';
+    requests.ask({ axes: point.axes, explains: true, replay }, onAnswer, onProgress, () => enter('idle'));
+    enter('running');
+  }
+
+  function factorsOf({ axes, name }: OpenedPoint): NamedFactors | undefined {
+    const { rows, axes: columns, metrics } = report();
+    // An axis or a column hides the metric of its name. Columns follow the metrics.
+    const names = metrics.map((metric) => metric.name);
+    const measured = names.slice(0, names.indexOf('idleShare') + 1);
+    if (!FACTOR_METRICS.every((needed) => measured.includes(needed))) return undefined;
+    const runs = rows.filter((row) => countDifferences(row, axes, columns) === 0);
+    const factors = timeFactors(runs);
+    return factors && { ...factors, name, fallsShort: runs.some(({ wallClock }) => wallClock === null) };
+  }
+
+  function summaryText(): string {
+    const [own, other] = points.map(factorsOf);
+    if (points.length === 1) return own ? sharesText(own) : '';
+    const [first, second] = points.flatMap((point) => {
+      const explanation = rerunsOf(point);
+      return explanation ? [{ ...explanation, name: point.name }] : [];
+    });
+    return [own && other && factorsComparison(own, other), second && gapText(first, second)].filter(Boolean).join(' ');
+  }
+
+  function draw(): void {
+    const text = summaryText();
+    summary.replaceChildren(...(text ? [paragraph(text, 'comparison')] : []));
+    cards.replaceChildren(...points.flatMap((point) => cardOf(point) ?? []));
+  }
+
+  function cardOf(point: OpenedPoint): HTMLElement | undefined {
+    const { name, axes, explained } = point;
+    const heading = name && element('h3', {}, name);
+    if (explained?.kind === 'problem')
+      return element('div', {}, heading, paragraph(`No explanation: ${explained.message}`));
+    const explanation = rerunsOf(point) ?? partial.get(point);
+    if (!explanation) return undefined;
+    const parts = trainingCard(explanation, explanation === rerunsOf(point), (source) =>
+      post({ type: 'revealLink', axes, ...source }),
+    );
+    return element('div', {}, heading, ...parts);
+  }
+
+  return {
+    element: element('div', { class: 'training-explanation' }, rivals, summary, controls, cards),
+    show(next) {
+      if (state === 'running') requests.cancel();
+      points = next;
+      isConfirmed = false;
+      const { rows, axes } = report();
+      const seed = points[0].axes.seed;
+      showRivals(rivals, { rows: rows.filter((row) => row.seed === seed), axes }, points, host.onCompare);
+      enter('idle');
+    },
+  };
+}

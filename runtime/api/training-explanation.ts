@@ -1,0 +1,112 @@
+/** Why a training is slow or fails: the same training, repeated with one setting changed. Plain JSON; times are in s. */
+
+import type { ParamValue } from './descriptor.ts';
+import type { SourceLine } from './explanation.ts';
+import type { AxisValue, Direction, TrainSpec } from './run.ts';
+import type { BusiestLink } from './training.ts';
+
+/** For one point, including its unchanged runs. */
+export const MAX_RERUNS = 40;
+/** A listed change has run with at least this many seeds. */
+export const MIN_SEEDS = 4;
+
+/** Among changes with similar gains, removing an imperfection comes before adding a resource, and that before tuning. */
+export const CHANGE_KINDS = ['removal', 'resource', 'tuning'] as const;
+export type ChangeKind = (typeof CHANGE_KINDS)[number];
+
+export const CHANGE_LISTS = ['faster', 'learning'] as const;
+export type ChangeList = (typeof CHANGE_LISTS)[number];
+
+export const CHANGED_PARTS = ['workers', 'problem', 'topology', 'optimizer'] as const;
+/** A part of the `train` line, followed by the parameters that lead to a value inside it. */
+export type SettingPath = readonly [(typeof CHANGED_PARTS)[number], ...string[]];
+
+export interface ProposedChange {
+  readonly kind: ChangeKind;
+  /** What to write, with code in backticks. */
+  readonly label: string;
+  /** The workers or the cable that it concerns. */
+  readonly subject?: string;
+  readonly edits: readonly { readonly path: SettingPath; readonly value: ParamValue }[];
+  readonly source?: SourceLine;
+}
+
+/** The answer to a question with `explains` about a training. Nothing has run yet. */
+export interface RerunPlan {
+  readonly kind: 'reruns';
+  readonly spec: TrainSpec;
+  /** The metric that explanations call the loss. */
+  readonly metric: string;
+  readonly better: Direction | null;
+  readonly hasTarget: boolean;
+  /** Most important first. */
+  readonly changes: readonly ProposedChange[];
+  readonly untried: readonly UntriedSetting[];
+}
+
+export interface UntriedSetting {
+  readonly label: string;
+  readonly message: string;
+}
+
+/** A run takes `steps * (computing + sending + waiting)`. The times are per step, averaged over the workers. */
+export interface TimeFactors {
+  readonly steps: number;
+  readonly computing: number;
+  readonly sending: number;
+  readonly waiting: number;
+  /** Whether gradients were stale, as with asynchronous workers. */
+  readonly isStale: boolean;
+}
+
+export interface SeedOutcome {
+  readonly seed: number;
+  readonly steps: number;
+  /** The metric `elapsedTime`; `null` without simulated time. */
+  readonly time: number | null;
+  /** The final value of `metric`; `null` after a divergence. */
+  readonly loss: number | null;
+  readonly diverged: boolean;
+  readonly reached: boolean;
+}
+
+/** Means over `runs`. */
+export interface TrainingOutcome extends Pick<SeedOutcome, 'steps' | 'time' | 'loss'> {
+  readonly nDiverged: number;
+  readonly nReached: number;
+  readonly runs: readonly SeedOutcome[];
+}
+
+export interface TrainingChange extends TrainingOutcome, Omit<ProposedChange, 'edits'> {
+  /** The changed arguments, such as `optimizer.lr`. */
+  readonly settings: readonly string[];
+  /** `null` without a clear gain. */
+  readonly list: ChangeList | null;
+}
+
+export interface TrainingExplanation extends TrainingOutcome, Pick<RerunPlan, 'metric' | 'hasTarget' | 'untried'> {
+  readonly hasTimeBudget: boolean;
+  readonly factors: TimeFactors | null;
+  readonly busiestLink?: BusiestLink;
+  /** The listed changes in their order, and then the others. */
+  readonly changes: readonly TrainingChange[];
+  readonly nRuns: number;
+}
+
+export interface ExplainedTraining extends TrainingExplanation {
+  /** Its index in the sweep, from 0. */
+  readonly point: number;
+  readonly axes: Readonly<Record<string, AxisValue>>;
+  readonly label: string;
+  /** The first seed. */
+  readonly seed: number;
+  readonly text: string;
+}
+
+/** The result of `syncline explain --format json` and of the library's `explain`, for a training. */
+export interface ExplainedTrainings {
+  readonly experiment: string;
+  readonly operation: 'train';
+  readonly points: readonly ExplainedTraining[];
+  readonly comparison?: string;
+}

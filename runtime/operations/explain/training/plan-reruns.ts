@@ -1,0 +1,77 @@
+/** Lists the changes to try on a training. Only this step of its explanation needs descriptors. */
+import type { Catalog } from '../../../api/descriptor.ts';
+import type { Experiment } from '../../../api/plan.ts';
+import type { TopologyLines } from '../../../api/point-details.ts';
+import type { TrainSpec } from '../../../api/run.ts';
+import { usesTorch } from '../../../api/torch.ts';
+import { CHANGED_PARTS, MIN_SEEDS, type ProposedChange, type RerunPlan } from '../../../api/training-explanation.ts';
+import { hasCondition, targetOf } from '../../../report/training-target.ts';
+import { prepareKind } from '../../prepare.ts';
+import { applyEdits, ownerAt } from './apply-edits.ts';
+import { argumentChanges, LINK_FACTOR } from './argument-changes.ts';
+import { networkChanges } from './network-changes.ts';
+import { hasTimeBudget } from './rerun-experiment.ts';
+
+export function planReruns(
+  catalog: Catalog,
+  experiment: Experiment,
+  given: TrainSpec,
+  lines: TopologyLines = {},
+): RerunPlan {
+  const spec = { ...withoutSaving(given), seed: firstSeed(experiment, given) };
+  const hasTarget = hasCondition(experiment);
+  const context = { catalog, latencyFactor: hasTimeBudget({ spec, hasTarget }) ? 1 / LINK_FACTOR : 0 };
+  const network = networkChanges(context, spec, lines);
+  const proposed = CHANGED_PARTS.flatMap((part) => {
+    if (part === 'topology') return network.changes;
+    return spec[part] ? argumentChanges(context, spec[part], [part]) : [];
+  });
+  const changes = [...proposed, ...oneWorker(catalog, spec)].filter((change) => isUseful(catalog, spec, change));
+  const { metric, best } = targetOf(experiment);
+  return {
+    kind: 'reruns',
+    spec,
+    metric,
+    better: best ? `${best}er` : null,
+    hasTarget,
+    changes: changes.map((change) => withDistinctLabel(change, changes)),
+    untried: network.untried,
+  };
+}
+
+/** The reruns include the opened seed, and begin with the experiment's own seeds if they can. */
+const firstSeed = (experiment: Experiment, { seed }: TrainSpec): number =>
+  Math.max(experiment.seed, seed - MIN_SEEDS + 1);
+
+/** Reruns must not write weights into the user's folder. */
+function withoutSaving(spec: TrainSpec): TrainSpec {
+  const { save, ...args } = spec.problem.args;
+  return save && usesTorch(spec.problem) ? { ...spec, problem: { ...spec.problem, args } } : spec;
+}
+
+/** One worker has no staleness, and takes more steps per epoch. A network fixes the number of workers. */
+function oneWorker(catalog: Catalog, { workers, topology, stop }: TrainSpec): ProposedChange[] {
+  if (!workers || topology || !(Number(workers.args.count) > 1)) return [];
+  const bound = prepareKind(catalog, 'workers', workers);
+  if (!bound.ok) return [];
+  if (!stop.epochs && !bound.value.descriptor.facts(bound.value.values).isAsynchronous) return [];
+  return [{ kind: 'resource', label: 'one worker', edits: [{ path: ['workers', 'count'], value: 1 }] }];
+}
+
+/** Whether the changed kind is valid, and reads the changed argument. */
+function isUseful(catalog: Catalog, spec: TrainSpec, { edits }: ProposedChange): boolean {
+  const [{ path }] = edits;
+  const owner = ownerAt(applyEdits(spec, edits), path);
+  const bound = prepareKind(catalog, owner.category, owner);
+  if (!bound.ok) return false;
+  const unused = bound.value.descriptor.unused?.(bound.value.values, { operation: 'train' }) ?? [];
+  // A neutral number can switch itself off, so this only applies to flags and words.
+  return typeof edits[0].value === 'number' || !unused.some(({ names }) => names.includes(path[path.length - 1]));
+}
+
+/** Tells the `lr` of an inner optimizer from the `lr` of an outer one. */
+function withDistinctLabel(change: ProposedChange, all: readonly ProposedChange[]): ProposedChange {
+  const [{ path }] = change.edits;
+  const isShared = all.some(({ edits: [other] }) => other.path.at(-1) === path.at(-1) && `${other.path}` !== `${path}`);
+  return isShared && !change.subject ? { ...change, label: `${change.label} in \`${path.at(-2)}\`` } : change;
+}

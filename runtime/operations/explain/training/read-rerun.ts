@@ -1,0 +1,93 @@
+/** Reads from the record of a rerun how long it took, and how much it learned. */
+import type { SummaryRecord } from '../../../api/run.ts';
+import type { RerunPlan, SeedOutcome, TrainingOutcome } from '../../../api/training-explanation.ts';
+import { EMPTY_SCOPE, EvaluationError, evaluate } from '../../../base/expr/evaluate.ts';
+import { sampleMean } from '../../../base/numbers/sample-mean.ts';
+
+/** Fractions of a run at which its loss is read, because the last value alone is noisy. */
+const TAIL = [0.79, 0.82, 0.85, 0.88, 0.91, 0.94, 0.97, 1];
+/** A loss below this fraction of the first one has converged. */
+const CONVERGED = 1e-14;
+
+export interface Rerun {
+  readonly outcome: SeedOutcome;
+  /** The loss at the start, near the end and at the end, on a `LossScale`. No run is worse than at its start. */
+  readonly start: number;
+  readonly tail: number;
+  readonly end: number;
+}
+
+/** Lower is better, and a difference of `log(2)` counts as a factor of two. */
+export type LossScale = (loss: number) => number;
+
+/** Logarithmic in a loss, or in the error of an accuracy. Values without a known best one are relative to their size. */
+export function lossScale({ metric, better }: RerunPlan, unchanged: readonly SummaryRecord[]): LossScale {
+  const values = unchanged.flatMap((record) => samplesOf(record, metric).map(({ value }) => value));
+  if (!better) return () => 0;
+  const size = Math.abs(values.find((value) => value !== 0) ?? 1);
+  const isPositive = values.every((value) => value >= -CONVERGED * size);
+  if (isPositive && better === 'lower') return (loss) => Math.log(Math.max(loss, CONVERGED * size));
+  if (isPositive && values.every((value) => value <= 1)) return (accuracy) => Math.log(Math.max(1 - accuracy, 1e-3));
+  const sign = better === 'lower' ? 1 : -1;
+  const reach = values.reduce((most, value) => Math.max(most, -sign * value), size);
+  return (value) => (sign * value) / reach;
+}
+
+function samplesOf({ trace, course, metrics }: SummaryRecord, metric: string): { step: number; value: number }[] {
+  const curve = trace ?? course;
+  const last = { step: Number(metrics.steps), value: metrics[metric] };
+  const earlier = (curve?.steps ?? []).map((step, k) => ({ step, value: curve?.values[metric]?.[k] }));
+  return [...earlier.filter(({ step }) => step < last.step), last].flatMap(({ step, value }) =>
+    typeof value === 'number' ? [{ step, value }] : [],
+  );
+}
+
+export function readRerun(plan: RerunPlan, scale: LossScale, record: SummaryRecord, seed: number): Rerun {
+  const { metrics } = record;
+  const diverged = Boolean(metrics.diverged);
+  const outcome: SeedOutcome = {
+    seed,
+    steps: Number(metrics.steps),
+    time: metrics.elapsedTime || null,
+    loss: metrics[plan.metric] ?? null,
+    diverged,
+    reached: plan.hasTarget && !diverged && hasReached(plan, record),
+  };
+  const samples = samplesOf(record, plan.metric).map(({ step, value }) => ({ step, level: scale(value) }));
+  const start = samples[0]?.level ?? 0;
+  if (diverged || outcome.loss === null) return { outcome, start, tail: start, end: start };
+  // Interpolation makes runs comparable that have stored different steps.
+  const levelAt = (share: number): number => {
+    const step = share * outcome.steps;
+    const next = samples.findIndex((sample) => sample.step >= step);
+    if (next <= 0) return start;
+    const [before, after] = samples.slice(next - 1);
+    return before.level + ((after.level - before.level) * (step - before.step)) / (after.step - before.step);
+  };
+  return { outcome, start, tail: Math.min(start, sampleMean(TAIL.map(levelAt))), end: Math.min(start, levelAt(1)) };
+}
+
+function hasReached({ spec: { stop } }: RerunPlan, { metrics }: SummaryRecord): boolean {
+  if (metrics.elapsedTime) return typeof metrics.wallClock === 'number';
+  if (!stop.budget && Number(metrics.steps) < stop.maxSteps) return true;
+  try {
+    return evaluate(stop.until!, { ...EMPTY_SCOPE, lookup: (name) => metrics[name] ?? Number.NaN }) === true;
+  } catch (error) {
+    if (error instanceof EvaluationError) return false;
+    throw error;
+  }
+}
+
+export function meanOutcome(reruns: readonly Rerun[]): TrainingOutcome {
+  const runs = reruns.map(({ outcome }) => outcome).sort((a, b) => a.seed - b.seed);
+  const meanOf = (field: 'time' | 'loss'): number | null =>
+    runs.some((run) => run[field] === null) ? null : sampleMean(runs.map((run) => Number(run[field])));
+  return {
+    steps: sampleMean(runs.map(({ steps }) => steps)),
+    time: meanOf('time'),
+    loss: meanOf('loss'),
+    nDiverged: runs.filter(({ diverged }) => diverged).length,
+    nReached: runs.filter(({ reached }) => reached).length,
+    runs,
+  };
+}

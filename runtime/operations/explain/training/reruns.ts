@@ -1,0 +1,166 @@
+/** Runs the changes of a training, and keeps their results. */
+import type { ExplanationProgress } from '../../../api/explanation.ts';
+import { type Experiment, MOST_STEPS } from '../../../api/plan.ts';
+import type { FailureRecord, RunRecord, SummaryRecord, TrainSpec } from '../../../api/run.ts';
+import {
+  CHANGE_LISTS,
+  MAX_RERUNS,
+  MIN_SEEDS,
+  type ProposedChange,
+  type RerunPlan,
+  type TrainingChange,
+  type TrainingExplanation,
+} from '../../../api/training-explanation.ts';
+import { MOST_LINES } from '../../../report/default-charts/draws-courses.ts';
+import { timeFactors } from '../../../report/explanation/training/time-factors.ts';
+import { ownerAt } from './apply-edits.ts';
+import { type Judgement, judgeChange, ranked } from './judge-change.ts';
+import { lossScale, meanOutcome, type Rerun, readRerun } from './read-rerun.ts';
+import { hasTimeBudget, rerunExperiment } from './rerun-experiment.ts';
+import { settingLine } from './setting-line.ts';
+
+/** Without `within`, a change that misses the target ends after this multiple of the original steps, or after `MIN_STEP_LIMIT`. */
+const STEP_LIMIT = 10;
+const MIN_STEP_LIMIT = 10_000;
+
+type Seeds = Pick<Experiment, 'seed' | 'repeat'>;
+type Result = SummaryRecord | FailureRecord;
+
+/** Rejects if the sweep is cancelled or crashes. */
+export type RunSweep = (experiment: Experiment, onRecord: (record: RunRecord) => void) => Promise<void>;
+
+export interface RerunHost {
+  readonly run: RunSweep;
+  /** The file that was run, for the lines of changes. */
+  readonly text?: string;
+  onProgress?(progress: ExplanationProgress): void;
+}
+
+export interface Reruns {
+  readonly unchanged: readonly Rerun[];
+  nLeft(): number;
+  /** The unchanged training must have run with these seeds. */
+  run(changes: readonly ProposedChange[], seeds: Seeds): Promise<void>;
+  /** Runs further seeds, also of the unchanged training. */
+  extend(changes: readonly ProposedChange[], seeds: Seeds): Promise<void>;
+  skip(change: ProposedChange, message: string): void;
+  judge(): readonly Judgement[];
+  explanation(): TrainingExplanation;
+}
+
+/** Begins with the unchanged training. */
+export async function startReruns(
+  experiment: Experiment,
+  plan: RerunPlan,
+  host: RerunHost,
+): Promise<Reruns | { readonly problem: string }> {
+  const attempts = new Map(plan.changes.map((change): [ProposedChange, Rerun[]] => [change, []]));
+  const skipped = new Map<ProposedChange, string>();
+  let nRuns = 0;
+  let partial: TrainingExplanation | undefined;
+  const report = (): void => host.onProgress?.({ done: nRuns, total: MAX_RERUNS, ...(partial && { partial }) });
+  const sweep = (reruns: Experiment, onResult: (record: Result) => void): Promise<void> =>
+    host.run(reruns, (record) => {
+      if (record.type !== 'summary' && record.type !== 'failure') return;
+      nRuns++;
+      onResult(record);
+      report();
+    });
+
+  async function runUnchanged(seeds: Seeds): Promise<SummaryRecord[] | FailureRecord> {
+    const results: Result[] = [];
+    await sweep(rerunExperiment(experiment, plan.spec, [{ edits: [] }], seeds), (record) => {
+      results[record.repeat] = record;
+    });
+    return results.find((record) => record.type === 'failure') ?? (results as SummaryRecord[]);
+  }
+
+  report();
+  const first = await runUnchanged({ seed: plan.spec.seed, repeat: MIN_SEEDS });
+  if (!Array.isArray(first)) return { problem: first.message };
+  const records = first;
+  const scale = lossScale(plan, records);
+  const read = (record: SummaryRecord, { seed }: Pick<Seeds, 'seed'>): Rerun =>
+    readRerun(plan, scale, record, seed + record.repeat);
+  const unchanged = records.map((record) => read(record, plan.spec));
+  const limited = withStepLimit(plan, unchanged);
+
+  async function run(all: readonly ProposedChange[], seeds: Seeds, onResult?: () => void): Promise<void> {
+    const valid = seeds.repeat > 0 ? all.filter((change) => !skipped.has(change)) : [];
+    for (const change of valid) attempts.set(change, attempts.get(change) ?? []);
+    // Larger sweeps store no curves.
+    for (let start = 0; start < valid.length; start += MOST_LINES) {
+      const changes = valid.slice(start, start + MOST_LINES);
+      await sweep(rerunExperiment(experiment, limited, changes, seeds), (record) => {
+        const change = changes[record.point];
+        if (record.type === 'failure') skipped.set(change, record.message);
+        else attempts.get(change)?.push(read(record, seeds));
+        onResult?.();
+      });
+    }
+  }
+
+  const judge = (): readonly Judgement[] =>
+    [...attempts]
+      .filter(([change, runs]) => runs.length > 0 && !skipped.has(change))
+      .map(([change, runs]) =>
+        judgeChange(plan, unchanged, { change, runs: runs.toSorted((a, b) => a.outcome.seed - b.outcome.seed) }),
+      );
+
+  function describe({ change: { edits, ...change }, runs, list, status }: Judgement): TrainingChange {
+    const [{ path }] = edits;
+    const line = host.text && settingLine(host.text, experiment.name, ownerAt(plan.spec, path), path[path.length - 1]);
+    return {
+      ...(line && { source: { line } }),
+      ...change,
+      settings: edits.map((edit) => edit.path.join('.')),
+      list: status === 'clear' ? list : null,
+      ...meanOutcome(runs),
+    };
+  }
+
+  function explanation(): TrainingExplanation {
+    const judged = judge();
+    const clear = judged.filter(({ status }) => status === 'clear');
+    const others = judged.filter(({ status }) => status !== 'clear');
+    const [{ busiestLink }] = records;
+    return {
+      metric: plan.metric,
+      hasTarget: plan.hasTarget,
+      hasTimeBudget: hasTimeBudget(plan),
+      ...meanOutcome(unchanged),
+      factors: timeFactors(records.map(({ metrics }) => metrics)) ?? null,
+      ...(busiestLink && { busiestLink }),
+      changes: [...CHANGE_LISTS.flatMap((list) => ranked(clear, list)), ...others].map(describe),
+      untried: [...plan.untried, ...[...skipped].map(([{ label }, message]) => ({ label, message }))],
+      nRuns,
+    };
+  }
+
+  const update = (): void => {
+    partial = explanation();
+  };
+  update();
+  report();
+  return {
+    unchanged,
+    judge,
+    explanation,
+    nLeft: () => MAX_RERUNS - nRuns,
+    skip: (change, message) => void skipped.set(change, message),
+    run: (changes, seeds) => run(changes, seeds, update),
+    async extend(changes, seeds) {
+      const further = await runUnchanged(seeds);
+      if (!Array.isArray(further)) return;
+      await run(changes, seeds);
+      records.push(...further);
+      unchanged.push(...further.map((record) => read(record, seeds)));
+    },
+  };
+}
+
+function withStepLimit({ spec, hasTarget }: RerunPlan, unchanged: readonly Rerun[]): TrainSpec {
+  if (!hasTarget || spec.stop.budget || spec.stop.maxSteps !== MOST_STEPS) return spec;
+  const limit = Math.max(MIN_STEP_LIMIT, ...unchanged.map(({ outcome }) => STEP_LIMIT * outcome.steps));
+  return { ...spec, stop: { ...spec.stop, maxSteps: Math.min(MOST_STEPS, limit) } };
+}

@@ -1,0 +1,154 @@
+/** Puts the reruns of one or two trainings into words. Code and names are in backticks. */
+import type {
+  ChangeList,
+  TrainingChange,
+  TrainingExplanation,
+  TrainingOutcome,
+} from '../../../api/training-explanation.ts';
+import { sampleMean } from '../../../base/numbers/sample-mean.ts';
+import { formatNumber } from '../../../base/units/format.ts';
+import { compareScores, type Score } from '../../comparison/verdict.ts';
+import { capitalized, timeText } from '../words.ts';
+import { BUSY, busyLinkText, factorsComparison, sharesText } from './time-factors.ts';
+
+export const listed = ({ changes }: TrainingExplanation, list: ChangeList | null): readonly TrainingChange[] =>
+  changes.filter((change) => change.list === list);
+
+export const changeName = ({ label, subject }: TrainingChange): string => (subject ? `${label} (${subject})` : label);
+export const stepsText = (steps: number): string => `${formatNumber(steps)} ${steps === 1 ? 'step' : 'steps'}`;
+
+/** `3 of 4 seeds diverge`; `undefined` if all runs end as planned. */
+export function shortfallText({ runs, nDiverged, nReached }: TrainingOutcome, hasTarget: boolean): string | undefined {
+  const count = nDiverged || (hasTarget ? runs.length - nReached : 0);
+  if (count === 0) return undefined;
+  const [singular, plural] = nDiverged ? ['diverges', 'diverge'] : ['misses the target', 'miss the target'];
+  if (runs.length === 1) return singular;
+  return `${count === runs.length ? 'all' : `${count} of`} ${runs.length} seeds ${count === 1 ? singular : plural}`;
+}
+
+/** The result of the unchanged training. */
+export function outcomeText(explanation: TrainingExplanation): string {
+  const { metric, hasTarget, steps, time, loss, nDiverged } = explanation;
+  const shortfall = shortfallText(explanation, hasTarget);
+  const failure = shortfall ? `${capitalized(shortfall)}. ` : '';
+  if (nDiverged > 0) return failure.trim();
+  const length = `${stepsText(steps)}${time ? ` and ${timeText(time)}` : ''}`;
+  if (hasTarget && !shortfall) return `It reaches the target after ${length}.`;
+  return `${failure}It ends after ${length}${loss === null ? '' : `, with ${metric} ${formatNumber(loss)}`}.`;
+}
+
+/** The first change of each list, or that the list is empty. */
+export function findingsText(explanation: TrainingExplanation): string {
+  const learning = listed(explanation, 'learning');
+  if (explanation.nDiverged === 0) return [fasterText(explanation), learningText(explanation)].join(' ').trim();
+  const names = learning.map(changeName);
+  if (names.length === 0) return 'No change that was tried clearly prevents it.';
+  if (names.length === 1) return `This change prevents it: ${names[0]}.`;
+  return `Each of these changes prevents it: ${names.slice(0, -1).join(', ')}${names.length > 2 ? ',' : ''} or ${names.at(-1)}.`;
+}
+
+function fasterText(explanation: TrainingExplanation): string {
+  const { time, steps, hasTarget, hasTimeBudget, nReached } = explanation;
+  const best = listed(explanation, 'faster').at(0);
+  if (!time) return '';
+  if (!best?.time) {
+    return hasTarget && nReached === 0
+      ? 'Faster steps gain no time while it misses the target.'
+      : 'No change that was tried makes its steps clearly faster.';
+  }
+  const result =
+    hasTimeBudget && !hasTarget
+      ? `makes ${stepsText(best.steps)} instead of ${formatNumber(steps)}`
+      : `takes ${timeText(best.time)}, which saves ${timeText(time - best.time)}`;
+  return `With ${changeName(best)}, it ${result}.`;
+}
+
+function learningText(explanation: TrainingExplanation): string {
+  const best = listed(explanation, 'learning').at(0);
+  if (!best) return 'No change that was tried makes it learn clearly more.';
+  const { nReached, runs, steps, loss, time } = best;
+  const condition = `With ${changeName(best)},`;
+  if (nReached === runs.length)
+    return `${condition} it reaches the target after ${stepsText(steps)}${time ? ` and ${timeText(time)}` : ''}.`;
+  if (nReached > 0) return `${condition} it reaches the target with ${nReached} of ${runs.length} seeds.`;
+  const cost = time && timeText(time) !== timeText(explanation.time ?? 0) ? ` after ${timeText(time)}` : '';
+  return `${condition} it ends${cost} with ${explanation.metric} ${formatNumber(Number(loss))}.`;
+}
+
+export function trainingText(explanation: TrainingExplanation): string {
+  const { factors, busiestLink } = explanation;
+  return [
+    outcomeText(explanation),
+    findingsText(explanation),
+    factors && sharesText(factors),
+    busiestLink && busiestLink.utilization >= BUSY && busyLinkText(busiestLink),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** What the numbers are, and what was not tried. */
+export function trainingLimitations({
+  runs,
+  nRuns,
+  untried,
+  changes,
+  factors,
+}: TrainingExplanation): readonly string[] {
+  const lists = (name: string): boolean =>
+    changes.some(({ list, settings }) => list && settings.some((setting) => setting.endsWith(`.${name}`)));
+  return [
+    `${nRuns} runs. Listed numbers are means over the seeds ${runs[0].seed} to ${runs.at(-1)?.seed}. Each change ran alone, so gains do not add up.`,
+    ...(factors && lists('batch') ? ['A larger batch keeps a given `computeTime`.'] : []),
+    ...(factors?.isStale && lists('barrier') ? ['A synchronous step has the gradients of all workers.'] : []),
+    ...untried.map(({ label, message }) => `No result for ${label}: ${message}.`),
+  ];
+}
+
+export type NamedTraining = TrainingExplanation & { readonly name: string };
+
+export function trainingComparison(first: NamedTraining, second: NamedTraining): string {
+  const [a, b] = [first, second].map(
+    (one) => one.factors && { ...one.factors, name: one.name, fallsShort: !!shortfallText(one, one.hasTarget) },
+  );
+  if (!a || !b) return [first, second].map((one) => `\`${one.name}\`: ${outcomeText(one)}`).join(' ');
+  return `${factorsComparison(a, b)} ${gapText(first, second)}`.trim();
+}
+
+/** Names the change that removes most of the difference in time, if it removes half. Empty if there is no gap to explain. */
+export function gapText(first: NamedTraining, second: NamedTraining): string {
+  const isUnfit = (one: NamedTraining): boolean =>
+    !one.time || !!shortfallText(one, one.hasTarget) || (one.hasTimeBudget && !one.hasTarget);
+  if (isUnfit(first) || isUnfit(second)) return '';
+  const [slow, fast] = Number(first.time) > Number(second.time) ? [first, second] : [second, first];
+  const { verdict } = compareScores(timeScore(fast), timeScore(slow), 'lower');
+  if (verdict !== 'better') return verdict === 'tied' ? '' : 'The difference is within the noise of the seeds.';
+  const best = slow.changes
+    .flatMap((change) => (change.list ? (appliedToBoth(change, slow, fast) ?? []) : []))
+    .sort((a, b) => b.removed - a.removed)
+    .at(0);
+  return best && best.removed >= 0.5 ? best.text : 'No change that was tried removes half of the gap.';
+}
+
+function timeScore({ time, runs }: TrainingOutcome): Score {
+  return { value: Number(time), samples: runs.map((run) => Number(run.time)), nRuns: runs.length };
+}
+
+/** Compares on the seeds with which both have run the change. A point that lacks an imperfection stays as it is. */
+function appliedToBoth(change: TrainingChange, slow: NamedTraining, fast: NamedTraining) {
+  const isAbsent = change.kind === 'removal' && !fast.untried.some(({ label }) => label === change.label);
+  const other = fast.changes.find(({ label }) => label === change.label) ?? (isAbsent ? fast : undefined);
+  if (!other || [change, other].some((outcome) => shortfallText(outcome, slow.hasTarget))) return undefined;
+  const seeds = other.runs.map(({ seed }) => seed).filter((seed) => change.runs.some((run) => run.seed === seed));
+  if (seeds.length === 0) return undefined;
+  const timeOf = ({ runs }: TrainingOutcome): number =>
+    sampleMean(runs.filter(({ seed }) => seeds.includes(seed)).map(({ time }) => Number(time)));
+  const gap = timeOf(slow) - timeOf(fast);
+  if (gap <= 0) return undefined;
+  const removed = 1 - (timeOf(change) - timeOf(other)) / gap;
+  const times = `\`${slow.name}\` takes ${timeText(timeOf(change))} and \`${fast.name}\` ${timeText(timeOf(other))}`;
+  const seed =
+    seeds.length === 1 && timeText(timeOf(change)) !== timeText(Number(change.time)) ? ` (seed ${seeds[0]})` : '';
+  const effect = removed > 1.01 ? 'The order reverses' : removed > 0.99 ? 'The gap closes' : 'Most of the gap closes';
+  return { removed, text: `${effect} with ${changeName(change)} for both: ${times}${seed}.` };
+}
