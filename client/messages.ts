@@ -4,7 +4,7 @@
  */
 
 import type { ChartChoice } from '../runtime/api/chart.ts';
-import type { ExplanationProgress, SourceLine } from '../runtime/api/explanation.ts';
+import type { ExplanationProgress, RivalSet, SourceLine } from '../runtime/api/explanation.ts';
 import type { PointDetails, Replay } from '../runtime/api/point-details.ts';
 import type { ChartModel, ExperimentReport } from '../runtime/api/report.ts';
 import type { AxisValue } from '../runtime/api/run.ts';
@@ -161,6 +161,7 @@ export type FromPanel =
       readonly replay?: Replay;
       /** Asks for the explanation. With `replay: 'ifQuick'`, the answer for a PyTorch model is `slow`. */
       readonly explains?: true;
+      readonly rivalSets?: readonly RivalSet[];
     }
   /** Draw a chart with other options; the answer is `chart`, with the same number. */
   | {

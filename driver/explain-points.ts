@@ -1,6 +1,12 @@
 /** Explains one or two points of an experiment, for the command line and the library. */
 import path from 'node:path';
-import type { ExplainedPoint, ExplainedPoints, Explanation, ExplanationProgress } from '../runtime/api/explanation.ts';
+import type {
+  ExplainedPoint,
+  ExplainedPoints,
+  Explanation,
+  ExplanationProgress,
+  RivalSet,
+} from '../runtime/api/explanation.ts';
 import { isOperation } from '../runtime/api/operations.ts';
 import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
 import { type ExplanationDetails, linesOfTopologies } from '../runtime/api/point-details.ts';
@@ -16,7 +22,9 @@ import { createExpansion, type Expansion } from '../runtime/operations/expand.ts
 import { explainTraining } from '../runtime/operations/explain/training/explain-training.ts';
 import { type AxisText, comparisonText, distinctName } from '../runtime/report/explanation/comparison-text.ts';
 import { explanationText } from '../runtime/report/explanation/explanation-text.ts';
+import { missingSets, withRivalSets } from '../runtime/report/explanation/gap-reason.ts';
 import { trainingComparison, trainingText } from '../runtime/report/explanation/training/training-text.ts';
+import { byteUnitOf } from '../runtime/report/explanation/words.ts';
 import { showsSeed } from '../runtime/report/rows.ts';
 import { chooseExperiments, listExperiments } from './choose-experiments.ts';
 import { count } from './count.ts';
@@ -65,13 +73,19 @@ export async function explainPoints(
   const cache = store && { store: { ...store, ...(fresh && { fresh }) } };
   const runSweep = sweepRunner(runner, { ...run, jobs, ...cache }, interrupt);
 
-  async function explainAt(point: number): Promise<Explanation | TrainingExplanation | { readonly problem: string }> {
+  async function explainAt(
+    point: number,
+    rivalSets?: readonly RivalSet[],
+  ): Promise<Explanation | TrainingExplanation | { readonly problem: string }> {
     const axes = expansion.axesAt(point);
     const onProgress = (progress: ExplanationProgress): void => request.onProgress?.({ ...progress, point });
     const answer = await askPointProcess(
       path.join(path.dirname(runnerPath), 'point-details.cjs'),
-      { ...run, question: { axes, explains: 'withoutNetwork', topologyLines: linesOfTopologies(places.bodies) } },
-      { signal: interrupt, onOutput, onProgress },
+      {
+        ...run,
+        question: { axes, explains: 'withoutNetwork', rivalSets, topologyLines: linesOfTopologies(places.bodies) },
+      },
+      { signal: interrupt, onOutput, ...(!rivalSets && { onProgress }) },
     );
     if ('problem' in answer) return answer;
     const details = JSON.parse(new TextDecoder().decode(answer.bytes)) as ExplanationDetails | RerunPlan;
@@ -88,6 +102,12 @@ export async function explainPoints(
       if ('problem' in explained) return { problem: `point ${point} of \`${name}\` failed: ${explained.problem}` };
       if ('runs' in explained) trainings.set(point, explained);
       else collectives.set(point, explained);
+    }
+    const pair = collectives.size === 2 ? [...collectives] : [];
+    for (const [index, [point, own]] of pair.entries()) {
+      const sets = missingSets(own, pair[1 - index][1]);
+      const further = sets.length > 0 && (await explainAt(point, sets));
+      if (further && 'cables' in further) collectives.set(point, withRivalSets(own, further));
     }
   } catch (error) {
     if (error instanceof RunCrash) return { problem: `${name}: ${error.message}` };
@@ -129,11 +149,12 @@ export function describePoints(
 ): ExplainedPoints {
   const { name, seed } = experiment;
   const expansion = createExpansion(experiment);
+  const byteUnit = byteUnitOf(...explanations.values());
   const seedNote = showsSeed(experiment) ? ` This holds for seed ${seed}; other seeds can differ.` : '';
   const points = [...explanations].map(([point, explanation]): ExplainedPoint => {
     const axes = expansion.axesAt(point);
     const label = [labelOf(expansion, point), showsSeed(experiment) && `seed = ${seed}`].filter(Boolean).join(', ');
-    return { point, axes, label, seed, text: explanationText(explanation) + seedNote, ...explanation };
+    return { point, axes, label, seed, text: explanationText(explanation, byteUnit) + seedNote, ...explanation };
   });
   if (points.length === 1) return { experiment: name, points };
   return { experiment: name, comparison: comparisonText(...namedPair(expansion, points)) + seedNote, points };

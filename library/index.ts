@@ -119,10 +119,16 @@ export async function* sweep<R extends Row = Row>(
  * For a training, the result is an `ExplainedTrainings`.
  * @throws SynclineError as `run` does, and if a point fails or does not exist.
  */
-export async function explain<Result extends ExplainedPoints | ExplainedTrainings = ExplainedPoints>(
+export function explain<Result extends ExplainedPoints | ExplainedTrainings = ExplainedPoints>(
+  source: Source,
+  options?: ExplainOptions,
+): Promise<Result>;
+// `ReturnType<typeof explain>` reads the last signature, and must stay as it was released.
+export function explain(source: Source, options?: ExplainOptions): Promise<ExplainedPoints>;
+export async function explain(
   source: Source,
   options: ExplainOptions = {},
-): Promise<Result> {
+): Promise<ExplainedPoints | ExplainedTrainings> {
   const { experiment, point = [], seed, jobs, fresh, onProgress, signal = new AbortController().signal } = options;
   const points = [point].flat();
   signal.throwIfAborted();
@@ -139,7 +145,7 @@ export async function explain<Result extends ExplainedPoints | ExplainedTraining
     );
     signal.throwIfAborted();
     if ('problem' in explained) throw new SynclineError(explained.problem);
-    return explained as Result;
+    return explained;
   });
 }
 

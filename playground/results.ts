@@ -156,7 +156,7 @@ export function createResults({
 
   async function detailsOf(
     { session, experiment, records, lines, topologyLines, text }: Current,
-    { nth, axes, replay, explains }: Extract<FromPanel, { type: 'details' }>,
+    { nth, axes, replay, explains, rivalSets }: Extract<FromPanel, { type: 'details' }>,
   ): Promise<PointDetails> {
     replaying?.abort();
     replaying = new AbortController();
@@ -167,7 +167,7 @@ export function createResults({
     const given = await askOfPoint(
       startWorker,
       experiment,
-      { axes, lines, topologyLines, explains: explains && 'withNetwork', replay: replay ?? 'ifQuick' },
+      { axes, lines, topologyLines, rivalSets, explains: explains && 'withNetwork', replay: replay ?? 'ifQuick' },
       signal,
       onProgress,
     );

@@ -7,7 +7,7 @@ import type { ExplainedTraining, ExplainedTrainings } from '../../runtime/api/tr
 import { BARS_TITLE, type ChangeBar, changeBars } from '../../runtime/report/explanation/change-bars.ts';
 import { trainingBars } from '../../runtime/report/explanation/training/training-bars.ts';
 import { listed, trainingLimitations } from '../../runtime/report/explanation/training/training-text.ts';
-import { cableFacts, limitingCables, shortName } from '../../runtime/report/explanation/words.ts';
+import { byteUnitOf, cableFacts, limitingCables, shortName } from '../../runtime/report/explanation/words.ts';
 import { bar } from '../text-charts/draw-bars.ts';
 import { wrapText } from './wrap-text.ts';
 
@@ -52,7 +52,7 @@ function collectiveSections(point: ExplainedPoint, all: readonly ExplainedPoint[
   return [
     layout.paragraph(point.text),
     point.changes.length > 0 ? [`${BARS_TITLE}:`, ...changeBars(point).map(drawBar)].join('\n') : '',
-    listCables(point, layout.file),
+    listCables(point, layout.file, byteUnitOf(...all)),
   ];
 }
 
@@ -84,12 +84,14 @@ function createBarPrinter(all: readonly ChangeBar[], { file, width }: Layout): (
 const placeText = (source: SourceLine | undefined, file: string): string =>
   source ? ` (${source.file ? path.join(path.dirname(file), source.file) : file}:${source.line})` : '';
 
-function listCables(point: ExplainedPoint, file: string): string {
+function listCables(point: ExplainedPoint, file: string, byteUnit: string): string {
   const cables = limitingCables(point);
   if (cables.length === 0) return '';
   const lines = cables
     .slice(0, MAX_LISTED)
-    .map((cable) => withoutBackticks(`  ${shortName(cable)}: ${cableFacts(cable)}${placeText(cable.source, file)}`));
+    .map((cable) =>
+      withoutBackticks(`  ${shortName(cable)}: ${cableFacts(cable, byteUnit)}${placeText(cable.source, file)}`),
+    );
   const rest = cables.length > MAX_LISTED ? [`  and ${cables.length - MAX_LISTED} more; --format json lists all`] : [];
   return ['Limiting cables, in their busier direction:', ...lines, ...rest].join('\n');
 }

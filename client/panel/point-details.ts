@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { ExplanationProgress } from '../../runtime/api/explanation.ts';
-import type { PointAnswer, PointDetails, Replay } from '../../runtime/api/point-details.ts';
+import type { PointAnswer, PointDetails, PointQuestion, Replay } from '../../runtime/api/point-details.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import type { AskOfPoint, PlaceOfPoint } from './ask-of-point.ts';
 import { recordsOf } from './records-of.ts';
@@ -43,9 +43,9 @@ export function registerPointDetails(
       axes: PlaceOfPoint,
       token?: vscode.CancellationToken,
       onProgress?: (progress: ExplanationProgress) => void,
-      replay?: Replay,
+      options?: Pick<PointQuestion, 'replay' | 'rivalSets'>,
     ): Promise<PointDetails> =>
-      detailsIn(await ask({ uri, experiment, axes, explains: 'withNetwork', replay }, token, onProgress)),
+      detailsIn(await ask({ uri, experiment, axes, explains: 'withNetwork', ...options }, token, onProgress)),
   );
   return vscode.Disposable.from(details, explain);
 }

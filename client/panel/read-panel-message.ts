@@ -65,6 +65,9 @@ const schema = v.variant('type', [
     nth: count,
     axes,
     replay: v.exactOptional(v.picklist(REPLAYS)),
+    rivalSets: v.exactOptional(
+      v.array(v.object({ kind: v.picklist(['bandwidth', 'latency']), cables: v.array(v.number()) })),
+    ),
     explains: v.exactOptional(v.literal(true)),
   }),
   v.strictObject({

@@ -113,11 +113,14 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
     } else if (message.type === 'details') {
       replaying?.cancel();
       replaying = new vscode.CancellationTokenSource();
-      const { nth, axes, replay, explains } = message;
+      const { nth, axes, replay, explains, rivalSets } = message;
       const point = [options.source, options.experiment, axes];
       const onProgress = (progress: ExplanationProgress): void => post({ type: 'pointProgress', nth, progress });
       const asking = explains
-        ? vscode.commands.executeCommand<PointDetails>(EXPLAIN_COMMAND, ...point, replaying.token, onProgress, replay)
+        ? vscode.commands.executeCommand<PointDetails>(EXPLAIN_COMMAND, ...point, replaying.token, onProgress, {
+            replay,
+            rivalSets,
+          })
         : vscode.commands.executeCommand<PointDetails>(DETAILS_COMMAND, ...point, replay, replaying.token);
       void asking.then((details) => post({ type: 'details', nth, details }));
     } else if (message.type === 'drawChart') {

@@ -3,7 +3,7 @@ import type { AxisValue } from './run.ts';
 import type { TrainingExplanation } from './training-explanation.ts';
 
 /** For one point, including its own run. */
-export const MAX_SIMULATIONS = 12;
+export const MAX_SIMULATIONS = 16;
 /** A change that saves a smaller fraction of the time is not named as a cause. */
 export const MIN_GAIN = 0.05;
 
@@ -12,6 +12,8 @@ export interface Explanation {
   readonly algorithm: string;
   readonly topology: string;
   readonly engine: string;
+  /** The message size; 0 for a list of messages. */
+  readonly size: number;
   readonly time: number;
   /** The metric `timeLowerBound`. */
   readonly lowerBound: number | null;
@@ -52,6 +54,8 @@ export interface LinkUse extends LinkEnds {
 export interface Cable extends LinkEnds {
   /** The numbers of `from` and `to`. Switches follow the ranks. */
   readonly vertices: readonly [number, number];
+  /** What such a cable is called: `host cable`, `NIC cable`, `uplink`, and so on. */
+  readonly level: string;
   /** Per lane and direction. */
   readonly bandwidth: number;
   readonly latency: number;
@@ -81,17 +85,32 @@ interface Outcome {
 /** Doubles the bandwidth of some cables, or halves their latency. */
 export interface CableChange extends Outcome {
   readonly kind: 'bandwidth' | 'latency';
-  /** How the cables were selected. `all` are those that the collective uses. */
-  readonly selection: 'all' | 'busiest' | 'slowest' | 'longest' | 'insideNodes' | 'betweenNodes';
+  /** How the cables were selected. `all` are those that the collective uses; `rival` ones matter to the compared point. */
+  readonly selection: 'all' | 'busiest' | 'slowest' | 'longest' | 'insideNodes' | 'betweenNodes' | 'level' | 'rival';
   /** Indices into `Explanation.cables`. */
   readonly cables: readonly number[];
   /** Present if a closed form selects another algorithm after this change. */
   readonly algorithm?: string;
 }
 
-/** `lockstep` and `freeCalls` set the calls of the flow engine. The other kinds remove the cost that they name. */
+/** Cables that matter to the slower of two points, and are also tried on the faster one. */
+export type RivalSet = Pick<CableChange, 'kind' | 'cables'>;
+
+/** `docs/reference/explanations.md` describes the kinds. */
 export interface SettingChange extends Outcome {
-  readonly kind: 'interfaces' | 'reductions' | 'lockstep' | 'freeCalls' | 'faults' | 'otherJobs';
+  readonly kind:
+    | 'interfaces'
+    | 'reductions'
+    | 'lockstep'
+    | 'freeCalls'
+    | 'faults'
+    | 'otherJobs'
+    | 'channels'
+    | 'overhead'
+    | 'protocol'
+    | 'buffers'
+    | 'messageFlowControl'
+    | 'packetFlowControl';
 }
 
 export type UntriedChange =

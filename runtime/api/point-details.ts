@@ -2,7 +2,7 @@
  * Details of one point of an experiment, as plain JSON: the use of links during its all-reduce, or the trace of its
  * training run.
  */
-import type { Explanation, LinkEnds } from './explanation.ts';
+import type { Explanation, LinkEnds, RivalSet } from './explanation.ts';
 import type { NetworkPicture, NetworkPlot, PointKinds, Traffic, TrafficRun } from './network-picture.ts';
 import type { BodyPlaces } from './plan.ts';
 import type { ChartPoint, ChartSeries, SeriesChartModel } from './report.ts';
@@ -161,6 +161,8 @@ export interface PointQuestion {
   readonly lines?: Readonly<Record<string, readonly number[]>>;
   /** If present, the answer is `ExplanationDetails`, or the `RerunPlan` of a training. */
   readonly explains?: 'withNetwork' | 'withoutNetwork';
+  /** With `explains`: the only changes to try. */
+  readonly rivalSets?: readonly RivalSet[];
   readonly topologyLines?: TopologyLines;
 }
 

@@ -7,6 +7,7 @@ import type { Schedule } from '../api/schedule.ts';
 import { collectiveLowerBound } from '../collectives/bounds/collective-bound.ts';
 import { loadsOf } from '../collectives/build/loads.ts';
 import { busBytes } from '../collectives/schedule/collectives.ts';
+import { utilizationOf } from '../networks/routing/utilization.ts';
 import { simulateAnalytic } from './analytic.ts';
 
 /**
@@ -68,8 +69,8 @@ export function metricsOfRun(run: MeasuredRun): Record<AllReduceMetric, number |
     algBandwidth: overTime(size),
     busBandwidth: overTime(busBytes(collective, size * imbalance, nRanks)),
     stepsPerPhase,
-    meanLinkUtilization: busy ? overTime(busy.mean) : null,
-    maxLinkUtilization: busy ? overTime(busy.most) : null,
+    meanLinkUtilization: busy && time > 0 ? utilizationOf(busy.mean, time) : null,
+    maxLinkUtilization: busy && time > 0 ? utilizationOf(busy.most, time) : null,
   };
 }
 

@@ -39,7 +39,7 @@ export class PointError extends Error {}
  */
 export function pointAnswer(
   experiment: Experiment,
-  { axes, file, wantsTraffic, valuesOf, lines, explains, topologyLines }: PointQuestion,
+  { axes, file, wantsTraffic, valuesOf, lines, explains, rivalSets, topologyLines }: PointQuestion,
   catalog: Catalog,
   onProgress?: ExplainOptions['onProgress'],
 ): Iterable<string> {
@@ -51,7 +51,8 @@ export function pointAnswer(
     if (!isOperation('allreduce', spec)) throw new PointError('only one collective or a training can be explained');
     const explained = explainPoint(catalog, spec, {
       lines: topologyLines,
-      isDrawn: explains === 'withNetwork',
+      rivalSets,
+      isDrawn: explains === 'withNetwork' && !rivalSets,
       onProgress,
     });
     if (!explained.ok) throw new PointError(explained.failure.message);

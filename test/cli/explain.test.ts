@@ -16,6 +16,9 @@ const FILES = {
   minimize time within 5 runs
 }`,
   'train.syncline': 'experiment e { train quadratic([1]) with sgd(0.1) for 5 steps }',
+  'step.syncline': 'experiment e { allreduce resnet50 on ring(4, bandwidth: 1 GB/s) using ring }',
+  'named.syncline': 'experiment e { allreduce 1 MB on fromFile("./cables.csv") using ring }',
+  'cables.csv': 'from,to,bandwidth (Gbps)\nnode1,leaf1,100\nnode2,leaf1,100\nnode3,leaf2,10\nleaf1,leaf2,400',
 };
 
 describe('syncline explain', () => {
@@ -24,7 +27,7 @@ describe('syncline explain', () => {
       const { code, stdout } = await call(['explain', 'a.syncline', 'race', '--point', '1', '--point', '0']);
       assert.equal(code, 0);
       assert.match(stdout, /^`stride` takes 3 times as long as `ring`/);
-      assert.match(stdout, /top\[0] ↔ top\[1]: 25 GB\/s, 2 µs, 336 MiB, 100 % utilization \(a.syncline:8\)/);
+      assert.match(stdout, /top\[0] ↔ top\[1]: 25 GB\/s, 2 µs, 336 MiB, 100 % payload utilization \(a.syncline:8\)/);
     }),
   );
 
@@ -46,6 +49,24 @@ describe('syncline explain', () => {
     }),
   );
 
+  itLong('reruns a training, after stating its limit', () =>
+    inFolder(FILES, async ({ call }) => {
+      const { stdout, stderr } = await call(['explain', 'train.syncline']);
+      assert.match(stderr, /at most 40 runs/);
+      // The loss is 0.75 ^ 10 / 2.
+      assert.match(stdout, /lr: 0.25 .* 0.02816 \(train.syncline:1\)/);
+    }),
+  );
+
+  itLong('uses the names of a network file', () =>
+    inFolder(FILES, async ({ call }) => {
+      assert.match(
+        (await call(['explain', 'named.syncline'])).stdout,
+        /The cable between `node3` and `leaf2` limits it/,
+      );
+    }),
+  );
+
   it('says what to choose, and ends after Ctrl-C', () =>
     inFolder(FILES, async ({ call }) => {
       const refusals: readonly (readonly [string, RegExp])[] = [
@@ -54,7 +75,7 @@ describe('syncline explain', () => {
         ['a.syncline race --point 3', /has 3 points/],
         ['a.syncline race --point 0 --point 1 --point 2', /one or two points/],
         ['search.syncline', /set each of its axes/],
-        ['train.syncline', /expected a collective/],
+        ['step.syncline', /expected a training or a collective/],
       ];
       for (const [args, message] of refusals) {
         const { code, stderr } = await call(['explain', ...args.split(' ')]);

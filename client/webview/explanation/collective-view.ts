@@ -1,11 +1,12 @@
 /** One or two opened points of a collective: their explanations, networks and timelines. */
-import type { ExplanationProgress } from '../../../runtime/api/explanation.ts';
+import type { Explanation, ExplanationProgress } from '../../../runtime/api/explanation.ts';
 import type { PointDetails } from '../../../runtime/api/point-details.ts';
 import type { ExperimentReport } from '../../../runtime/api/report.ts';
-import { changeBars } from '../../../runtime/report/explanation/change-bars.ts';
 import { comparisonText } from '../../../runtime/report/explanation/comparison-text.ts';
+import { missingSets, withRivalSets } from '../../../runtime/report/explanation/gap-reason.ts';
 import type { FromPanel } from '../../messages.ts';
 import { element, withBoldNames } from '../element.ts';
+import { keepUnits } from '../keep-units.ts';
 import type { PointRequests } from '../point-requests.ts';
 import type { Row } from '../table/row-of-point.ts';
 import { explanationCard } from './explanation-card.ts';
@@ -53,14 +54,23 @@ export function createCollectiveView({ requests, post, report, onCompare }: Coll
     bar.value = done;
   }
 
-  function requestNext(): void {
-    const point = points.find(({ timeline, explained }) => !timeline || !explained);
-    progress.hidden = !point;
-    if (!point) return;
-    status.textContent = `Finding what limits ${point.name || 'this point'} ...`;
+  function showWaiting(text: string): void {
+    progress.hidden = false;
+    status.textContent = text;
     toggle.textContent = 'Cancel';
     bar.hidden = false;
     bar.removeAttribute('value');
+  }
+
+  function requestNext(): void {
+    const point = points.find(({ timeline, explained }) => !timeline || !explained);
+    progress.hidden = true;
+    if (point) request(point);
+    else requestComparison();
+  }
+
+  function request(point: OpenedPoint): void {
+    showWaiting(`Finding what limits ${point.name || 'this point'} ...`);
     const onAnswer = (details: PointDetails): void => {
       if (point.timeline) {
         point.explained = details;
@@ -74,23 +84,36 @@ export function createCollectiveView({ requests, post, report, onCompare }: Coll
     requests.ask({ axes: point.axes, ...(point.timeline && { explains: true }) }, onAnswer, showProgress);
   }
 
+  /** Tries on the faster of two points what matters to the slower one. */
+  function requestComparison(): void {
+    const pair = points.flatMap((point) => explanationOf(point) ?? []);
+    if (pair.length < 2) return;
+    const fast = pair[0].time < pair[1].time ? 0 : 1;
+    const rivalSets = missingSets(pair[fast], pair[1 - fast]);
+    const finish = (further?: PointDetails): void => {
+      if (further?.kind === 'explanation') pair[fast] = withRivalSets(pair[fast], further.explanation);
+      const [first, second] = pair.map((explanation, index) => ({ ...explanation, name: points[index].name }));
+      comparison.replaceChildren(...withBoldNames(keepUnits(comparisonText(first, second))));
+      progress.hidden = true;
+    };
+    if (rivalSets.length === 0) finish();
+    else {
+      showWaiting('Applying the same changes to both points ...');
+      requests.ask({ axes: points[fast].axes, explains: true, rivalSets }, finish, showProgress);
+    }
+  }
+
   function drawExplanations(): void {
-    const named = points.flatMap((point) => {
-      const explanation = explanationOf(point);
-      return explanation ? [{ ...explanation, name: point.name }] : [];
-    });
-    comparison.hidden = named.length < 2;
-    if (named.length === 2) comparison.replaceChildren(...withBoldNames(comparisonText(named[0], named[1])));
-    const longest = Math.max(...named.flatMap(changeBars).map(({ value }) => value));
-    cards.replaceChildren(...points.filter(({ explained }) => explained).map((point) => cardOf(point, longest)));
+    const shown = points.flatMap((point) => explanationOf(point) ?? []);
+    cards.replaceChildren(...points.filter(({ explained }) => explained).map((point) => cardOf(point, shown)));
     networks.show(points);
     timelines.highlight();
   }
 
-  function cardOf({ name, axes, explained }: OpenedPoint, longest: number): HTMLElement {
+  function cardOf({ name, axes, explained }: OpenedPoint, shown: readonly Explanation[]): HTMLElement {
     const card = element('div', {}, ...(name ? [element('h3', {}, name)] : []));
     const row = report().rows.find((one) => countDifferences(one, axes, report().axes) === 0);
-    if (explained?.kind === 'explanation') card.append(...explanationCard(explained.explanation, longest, row?.time));
+    if (explained?.kind === 'explanation') card.append(...explanationCard(explained.explanation, shown, row?.time));
     else if (explained?.kind === 'problem') card.append(element('p', {}, `No explanation: ${explained.message}`));
     return card;
   }
@@ -109,6 +132,7 @@ export function createCollectiveView({ requests, post, report, onCompare }: Coll
     show(next) {
       requests.cancel();
       points = next;
+      comparison.replaceChildren();
       showRivals(rivals, report(), points, onCompare);
       timelines.show(points);
       drawExplanations();

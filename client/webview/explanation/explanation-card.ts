@@ -1,19 +1,37 @@
-/** The sentences and the bar chart that explain one point. */
+/** The sentences and the bar chart that explain one point of a collective. What matters less is folded. */
 import type { Explanation } from '../../../runtime/api/explanation.ts';
 import { BARS_TITLE, changeBars } from '../../../runtime/report/explanation/change-bars.ts';
-import { explanationText } from '../../../runtime/report/explanation/explanation-text.ts';
-import { timeText } from '../../../runtime/report/explanation/words.ts';
+import { causesText, limitationsText } from '../../../runtime/report/explanation/explanation-text.ts';
+import { byteUnitOf, timeText } from '../../../runtime/report/explanation/words.ts';
 import { element } from '../element.ts';
-import { barList, paragraph } from './explanation-parts.ts';
+import { barList, folded, paragraph } from './explanation-parts.ts';
 
-/** `longest` is the time in s of a bar at full width. `rowTime` is the time that the results show. */
-export function explanationCard(explanation: Explanation, longest: number, rowTime: unknown): readonly HTMLElement[] {
+/** `shown` are all opened points, which share a scale. `rowTime` is the time that the results show. */
+export function explanationCard(
+  explanation: Explanation,
+  shown: readonly Explanation[],
+  rowTime: unknown,
+): readonly HTMLElement[] {
   const { time, changes } = explanation;
-  const sentences = paragraph(explanationText(explanation), 'explanation-text');
+  const warnings: HTMLElement[] = [];
   if (typeof rowTime === 'number' && timeText(rowTime) !== timeText(time)) {
     const warning = `The results show ${timeText(rowTime)}, but this point now takes ${timeText(time)}. Run it again.`;
-    sentences.prepend(element('strong', {}, warning), element('br'));
+    warnings.push(element('p', {}, element('strong', {}, warning)));
   }
-  if (changes.length === 0) return [sentences];
-  return [sentences, barList(BARS_TITLE, changeBars(explanation), longest)];
+  const sentences = paragraph(causesText(explanation, byteUnitOf(...shown)), 'explanation-text');
+  const limitations = paragraph(limitationsText(explanation), 'detail');
+  if (changes.length === 0) return [...warnings, sentences, limitations];
+  const longest = Math.max(...shown.flatMap(changeBars).map(({ value }) => value));
+  const [unchanged, ...bars] = changeBars(explanation);
+  const causes = bars.filter(({ role }) => role === 'cause').sort((a, b) => a.value - b.value);
+  const main = barList(causes.length > 1 ? BARS_TITLE : '', [unchanged, ...causes], longest);
+  const others = barList(
+    BARS_TITLE,
+    bars.filter(({ role }) => role !== 'cause'),
+    longest,
+  );
+  // The comparison of two points replaces their own sentences.
+  return shown.length > 1
+    ? [...warnings, main, folded('Details and other changes', sentences, others, limitations)]
+    : [...warnings, sentences, main, folded('Other changes and limitations', others, limitations)];
 }

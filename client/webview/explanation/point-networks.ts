@@ -4,7 +4,7 @@ import type { NetworkPlot } from '../../../runtime/api/network-picture.ts';
 import type { NetworksModel } from '../../../runtime/api/report.ts';
 import { type MarkedCable, networkShapes } from '../../../runtime/charts/network/network-shapes.ts';
 import { networksInWords } from '../../../runtime/charts/network/networks-in-words.ts';
-import { cableFacts, limitingCables, shortName } from '../../../runtime/report/explanation/words.ts';
+import { byteUnitOf, cableFacts, limitingCables, shortName } from '../../../runtime/report/explanation/words.ts';
 import { createShapesCanvas } from '../charts/shapes-canvas.ts';
 import { element } from '../element.ts';
 import { explanationOf, type OpenedPoint } from './opened-point.ts';
@@ -14,7 +14,7 @@ const MAX_BUTTONS = 4;
 const MAX_LISTED = 500;
 /** px */
 const PLOT_SIZE = { minWidth: 150, maxHeight: 260 } as const;
-const UTILIZATION = { label: 'utilization', unit: '', shownAs: 'percent', scale: 'linear' } as const;
+const UTILIZATION = { label: 'payload utilization', unit: '', shownAs: 'percent', scale: 'linear' } as const;
 /** For two points, because utilizations would make the faster one look more loaded. */
 const BUSY_TIME = { label: 'busy time', unit: 's', scale: 'linear' } as const;
 
@@ -31,6 +31,7 @@ const plainName = (cable: Cable): string => shortName(cable).replaceAll('`', '')
 export function createPointNetworks(onReveal: (point: OpenedPoint, source: SourceLine) => void): PointNetworks {
   let plots = new Map<OpenedPoint, NetworkPlot>();
   let isPair = false;
+  let byteUnit = 'B';
   let marked: MarkedCable | undefined;
   const model = (): NetworksModel => ({ plots: [...plots.values()], value: isPair ? BUSY_TIME : UTILIZATION });
   const drawing = createShapesCanvas((width, texts) =>
@@ -43,7 +44,7 @@ export function createPointNetworks(onReveal: (point: OpenedPoint, source: Sourc
   function select(point: OpenedPoint, cable: Cable): void {
     const plot = plots.get(point);
     marked = plot && { plot, vertices: cable.vertices };
-    facts.textContent = `${plainName(cable)}: ${cableFacts(cable)}`;
+    facts.textContent = `${plainName(cable)}: ${cableFacts(cable, byteUnit)}`;
     drawing.redraw();
     root.scrollIntoView({ block: 'nearest' });
     if (cable.source) onReveal(point, cable.source);
@@ -55,6 +56,7 @@ export function createPointNetworks(onReveal: (point: OpenedPoint, source: Sourc
     redraw: drawing.redraw,
     show(points) {
       isPair = points.length > 1;
+      byteUnit = byteUnitOf(...points.flatMap((point) => explanationOf(point) ?? []));
       plots = new Map();
       for (const point of points) {
         if (point.explained?.kind !== 'explanation') continue;

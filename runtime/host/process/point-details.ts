@@ -26,6 +26,9 @@ const questionSchema: v.GenericSchema<unknown, { question: PointQuestion }> = v.
     valuesOf: v.exactOptional(v.string()),
     lines: v.exactOptional(valuesByName(v.array(v.number()))),
     explains: v.exactOptional(v.picklist(['withNetwork', 'withoutNetwork'])),
+    rivalSets: v.exactOptional(
+      v.array(v.object({ kind: v.picklist(['bandwidth', 'latency']), cables: v.array(v.number()) })),
+    ),
     topologyLines: v.exactOptional(
       valuesByName(v.object({ file: v.exactOptional(v.string()), statements: v.array(v.number()) })),
     ),

@@ -95,8 +95,14 @@ export function networkOf(
     return isDirected ? [link] : bothWays(link);
   });
   const notes = unread.size > 0 ? [`${[...unread].join(', ')} ${unread.size > 1 ? 'are' : 'is'} ignored`] : [];
-  return { nRanks, nSwitches, links, ...(notes.length > 0 && { notes }) };
+  const names: (string | undefined)[] = [];
+  for (const { id, attributes, line } of nodes)
+    names[vertexOf(id, line)] = [attributes.name, attributes.label, id].find(isName);
+  return { nRanks, nSwitches, links, ...(names.some(Boolean) && { names }), ...(notes.length > 0 && { notes }) };
 }
+
+/** A bare number would be mistaken for the number of a rank. */
+const isName = (value: unknown): value is string => typeof value === 'string' && /\D/.test(value);
 
 function quantitiesOf(attributes: Attributes, line: number) {
   const read: string[] = [];

@@ -5,6 +5,8 @@ export interface Graph {
   readonly nSwitches: number;
   /** Directed links. The vertices `0 .. nRanks-1` are ranks, followed by switches. */
   readonly links: readonly GraphLink[];
+  /** The name of each vertex, where the file has one. */
+  readonly names?: readonly (string | undefined)[];
   /** Number of consecutive ranks per node, if the file defines nodes. */
   readonly ranksPerNode?: number;
   /** The graph with all switches and cables of the file, if some were merged. */

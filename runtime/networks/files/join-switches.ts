@@ -22,7 +22,17 @@ export function joinSwitches(graph: Graph): Graph {
   // A switch with a management host stays apart. The first path must not be the one over it.
   const widestFirst = [...links.values()].sort((a, b) => (b.bandwidth ?? 0) - (a.bandwidth ?? 0));
   const isMerged = switches.length < graph.nSwitches || links.size < graph.links.length;
-  return { ...graph, nSwitches: switches.length, links: widestFirst, ...(isMerged && { unmerged: graph }) };
+  const names = graph.names && { names: joinedNames(graph.names, joined) };
+  return { ...graph, ...names, nSwitches: switches.length, links: widestFirst, ...(isMerged && { unmerged: graph }) };
+}
+
+/** `spine1 and 3 more` for four joined switches. */
+function joinedNames(names: NonNullable<Graph['names']>, joined: Int32Array): Graph['names'] {
+  const counts = new Map<number, number>();
+  for (const first of joined) counts.set(first, (counts.get(first) ?? 0) + 1);
+  return [...counts].map(([first, count]) =>
+    names[first] && count > 1 ? `${names[first]} and ${count - 1} more` : names[first],
+  );
 }
 
 /** For each vertex, the first one that it is joined with. */

@@ -99,6 +99,7 @@ export function readInfiniband(text: string): Graph {
   return joinSwitches({
     nRanks: ranks.length,
     nSwitches: switches.length,
+    names: [...ranks, ...switches].map(({ name }) => name),
     links,
     ...(ranksPerNode && { ranksPerNode }),
     ...(notes.length > 0 && { notes }),

@@ -80,7 +80,15 @@ export function graphInJson({ root, lineOf }: LocatedJson): Graph {
   if (ranksPerNode !== undefined && ranks.count % ranksPerNode !== 0) {
     throw new FileError(1, `\`ranksPerNode\` must divide the ${ranks.count} ranks, found ${ranksPerNode}`);
   }
-  return { nRanks: ranks.count, nSwitches: switches.count, links, ...(ranksPerNode !== undefined && { ranksPerNode }) };
+  const names = ranks.names.slice();
+  for (const [index, name] of switches.names.entries()) names[ranks.count + index] = name;
+  return {
+    nRanks: ranks.count,
+    nSwitches: switches.count,
+    links,
+    ...(names.length > 0 && { names }),
+    ...(ranksPerNode !== undefined && { ranksPerNode }),
+  };
 }
 
 interface Vertices {

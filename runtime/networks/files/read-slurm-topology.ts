@@ -62,6 +62,7 @@ export function readSlurmTopology(text: string): Graph {
   return {
     nRanks: hosts.length,
     nSwitches: names.size,
+    names: [...hosts, ...names],
     links,
     ...(areEqual && { ranksPerNode: [...sizes][0] }),
     ...(notes.length > 0 && { notes }),

@@ -46,6 +46,7 @@ export interface GraphTopology {
   unused(values: Values): readonly UnusedArguments[];
   shape(values: Values): NetworkShape;
   build(values: Values): Network;
+  vertexName(values: Values, vertex: number): string | undefined;
 }
 
 /** `read` throws a `FileError` for a wrong file. */
@@ -54,7 +55,7 @@ export function topologyOfGraph(read: (text: string, speeds: Speeds) => GraphFil
   let last:
     | (Speeds &
         Pick<Values, 'file' | 'mergeSwitches'> & {
-          readonly found: GraphFile & { shape: NetworkShape; canMerge: boolean };
+          readonly found: GraphFile & { shape: NetworkShape; canMerge: boolean; names: ReadonlyMap<number, string> };
         })
     | undefined;
   let lastBuilt: { readonly values: Values; readonly network: Network } | undefined;
@@ -63,7 +64,13 @@ export function topologyOfGraph(read: (text: string, speeds: Speeds) => GraphFil
       const found = read(file, { cycle, nvlink });
       const graph = (!mergeSwitches && found.graph.unmerged) || found.graph;
       const canMerge = found.graph.unmerged !== undefined;
-      last = { file, cycle, nvlink, mergeSwitches, found: { ...found, graph, shape: shapeOf(graph), canMerge } };
+      last = {
+        file,
+        cycle,
+        nvlink,
+        mergeSwitches,
+        found: { ...found, graph, shape: shapeOf(graph), canMerge, names: uniqueNames(graph) },
+      };
     }
     return last.found;
   };
@@ -97,7 +104,18 @@ export function topologyOfGraph(read: (text: string, speeds: Speeds) => GraphFil
       return checkSize(shape) ? shape : build(values).shape;
     },
     build,
+    vertexName: (values, vertex) => fileIn(values).names.get(vertex),
   };
+}
+
+/** By vertex. Unconfigured switches all have the name of their model, which identifies none of them. */
+function uniqueNames({ names }: Graph): ReadonlyMap<number, string> {
+  const vertices = new Map<string, number | undefined>();
+  // The graph of an older plugin may have this field in another form.
+  (Array.isArray(names) ? names : []).forEach((name, vertex) => {
+    if (name && typeof name === 'string') vertices.set(name, vertices.has(name) ? undefined : vertex);
+  });
+  return new Map([...vertices].flatMap(([name, vertex]) => (vertex === undefined ? [] : [[vertex, name] as const])));
 }
 
 function shapeOf({ nRanks, nSwitches, links, ranksPerNode }: Graph): NetworkShape {

@@ -3,6 +3,7 @@ import type { Network } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { createLinksOf } from '../../collectives/schedule/cable-traffic.ts';
 import type { Arranged } from '../../networks/arrange/arrange.ts';
+import { payloadTimes, utilizationOf } from '../../networks/routing/utilization.ts';
 import { trafficOnFabric } from '../network/link-traffic.ts';
 import { flowsPerStep } from './busiest-link.ts';
 import type { Winner } from './prepare-collective.ts';
@@ -24,11 +25,12 @@ export const cablesOfWinner = ({ onFabric, collective }: Winner): Network => onF
 
 /** `time` and `linkBusy` are results of the run, in s. */
 export function countLinkUse(winner: Winner, time: number, linkBusy: Float64Array | undefined): LinkColumns {
-  const { bandwidth } = cablesOfWinner(winner);
   const counted = countTraffic(winner, time, linkBusy);
   // A fault changes the capacity of its link, which only the engine follows.
-  const busy = winner.onFabric?.faults.length ? linkBusy : counted.bytes?.map((sent, link) => sent / bandwidth[link]);
-  return { ...counted, utilization: busy?.map((seconds) => (time > 0 ? seconds / time : 0)) };
+  const busy = winner.onFabric?.faults.length
+    ? linkBusy
+    : counted.bytes && payloadTimes(cablesOfWinner(winner), counted.bytes);
+  return { ...counted, utilization: busy?.map((seconds) => utilizationOf(seconds, time)) };
 }
 
 function countTraffic(winner: Winner, time: number, linkBusy: Float64Array | undefined): LinkColumns {

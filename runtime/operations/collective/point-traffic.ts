@@ -6,10 +6,10 @@ import type { Network } from '../../api/network.ts';
 import type { PointTraffic } from '../../api/point-details.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { countTraffic } from '../../collectives/schedule/cable-traffic.ts';
-
-import { cablesOf, MOST_DRAWN_LINKS, sumPerSide } from '../../networks/routing/cables.ts';
+import { cablesOf, MOST_DRAWN_LINKS } from '../../networks/routing/cables.ts';
 import { fabricOf, hasLayers, vertexNames } from '../../networks/routing/fabric-of.ts';
 import { pictureOfNetwork } from '../../networks/routing/picture-of.ts';
+import { utilizationPerSide } from '../../networks/routing/utilization.ts';
 
 import { failed } from '../point-result.ts';
 import { type Prepared, prepareKind } from '../prepare.ts';
@@ -54,7 +54,7 @@ export function pointTraffic(catalog: Catalog, spec: AllReduceSpec): Prepared<Po
     const traffic = {
       algorithm: beside ? 'all jobs' : label,
       ...fabricTraffic(onFabric),
-      ...(busy && { utilization: utilizationPerSide(cables, busy, ran.time) }),
+      ...(busy && { utilization: utilizationOfCables(cables, busy, ran.time) }),
     };
     return { ok: true, value: { ...ran, size: jobs[0].size, ends: picture.ends, traffic, picture } };
   }
@@ -68,13 +68,8 @@ export function pointTraffic(catalog: Catalog, spec: AllReduceSpec): Prepared<Po
   return { ok: true, value: { ...ran, size, ends: cablesOf(network).columns.ends, traffic } };
 }
 
-/** `busy` has the busy time of each link. Parallel links are weighted by their bandwidth. */
-function utilizationPerSide(network: Network, busy: Float64Array, time: number): readonly number[] {
-  const cables = cablesOf(network);
-  const capacity = sumPerSide(cables, network.bandwidth);
-  const used = sumPerSide(
-    cables,
-    busy.map((seconds, link) => seconds * network.bandwidth[link]),
-  );
-  return Array.from(used, (bytes, side) => bytes && bytes / capacity[side] / time);
+/** `busy` has the busy time of each link. */
+function utilizationOfCables(network: Network, busy: Float64Array, time: number): readonly number[] {
+  const atFullSpeed = busy.map((seconds, link) => seconds * network.bandwidth[link]);
+  return [...utilizationPerSide(network, atFullSpeed, time)];
 }

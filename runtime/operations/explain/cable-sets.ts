@@ -1,4 +1,4 @@
-/** Selects the sets of cables to change. They are nested, which finds cables that only limit together without trying pairs. */
+/** Selects the sets of cables to change. Nested sets find cables that only limit together, without trying pairs. */
 import type { Network } from '../../api/network.ts';
 import type { CableLinks } from './cables.ts';
 import type { CableSet } from './trials.ts';
@@ -12,6 +12,7 @@ export function cableSets(
   cables: CableLinks,
   used: readonly number[],
   busy: Float64Array,
+  levels: readonly string[],
 ): readonly CableSet[] {
   const busyTimes = cables.map((links) => Math.max(...links.map((link) => busy[link])));
   const timesPerByte = cables.map(([link]) => 1 / bandwidth[link]);
@@ -26,6 +27,9 @@ export function cableSets(
     selection: 'longest',
     cables: nearMaximum(used, latencies, share),
   });
+  const byLevel = [...new Set(used.map((cable) => levels[cable]))].map((level) =>
+    used.filter((cable) => levels[cable] === level),
+  );
   const sets: readonly CableSet[] = [
     { ...busiest(0), selection: 'all' },
     { ...longest(0), selection: 'all' },
@@ -35,6 +39,10 @@ export function cableSets(
     { kind: 'bandwidth', selection: 'slowest', cables: nearMaximum(used, timesPerByte, 0.85) },
     busiest(0.5),
     longest(0.5),
+    ...byLevel.map((own): CableSet => ({ kind: 'bandwidth', selection: 'level', cables: own })),
+    ...byLevel.map(
+      (own): CableSet => ({ kind: 'latency', selection: 'level', cables: nearMaximum(own, latencies, 0) }),
+    ),
   ];
   const keys = sets.map((set) => `${set.kind} ${set.cables}`);
   return sets.filter((set, index) => set.cables.length > 0 && keys.indexOf(keys[index]) === index);

@@ -24,7 +24,7 @@ export interface CableContext {
   sourceOf(link: number): SourceLine | undefined;
 }
 
-export function describeCable(links: readonly number[], context: CableContext): Cable {
+export function describeCable(links: readonly number[], level: string, context: CableContext): Cable {
   const { network, nameOf, sourceOf } = context;
   const [first] = links;
   const vertices = [network.from[first], network.to[first]] as const;
@@ -34,6 +34,7 @@ export function describeCable(links: readonly number[], context: CableContext): 
     from: nameOf(vertices[0]),
     to: nameOf(vertices[1]),
     vertices,
+    level,
     bandwidth: network.bandwidth[first],
     latency: network.latency[first],
     links: directions.filter(({ length }) => length > 0).map((lanes) => describeDirection(lanes, context)),

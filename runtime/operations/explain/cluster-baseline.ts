@@ -8,6 +8,8 @@ import { runOnCluster } from '../collective/on-cluster.ts';
 import type { Winner } from '../collective/prepare-collective.ts';
 import { failed } from '../point-result.ts';
 import { type Prepared, prepareKind } from '../prepare.ts';
+import { argumentTrials } from './argument-trials.ts';
+import { cableLevels } from './cable-levels.ts';
 import { groupLinks } from './cables.ts';
 import { type Baseline, type CableSet, FACTORS, type Trial } from './trials.ts';
 
@@ -49,11 +51,15 @@ export function clusterBaseline(
       topology: topology.value,
       network,
       cables,
+      levels: cableLevels(network, cables),
       use: winner ? countLinkUse(winner, result.metrics.time ?? 0, undefined) : {},
-      trials: levels.flatMap((level) => [
-        trialOf({ kind: 'bandwidth', ...level }),
-        trialOf({ kind: 'latency', ...level }),
-      ]),
+      trials: [
+        ...levels.flatMap((level) => [
+          trialOf({ kind: 'bandwidth', ...level }),
+          trialOf({ kind: 'latency', ...level }),
+        ]),
+        ...argumentTrials(catalog, spec, network),
+      ],
       nSteps: null,
       untried: [{ reason: 'closedForm' }],
     },

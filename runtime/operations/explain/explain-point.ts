@@ -7,6 +7,7 @@ import {
   type ExplanationProgress,
   isCableChange,
   MAX_SIMULATIONS,
+  type RivalSet,
 } from '../../api/explanation.ts';
 import type { NetworkPlot } from '../../api/network-picture.ts';
 import type { ExplanationDetails, TopologyLines } from '../../api/point-details.ts';
@@ -32,23 +33,26 @@ export interface ExplainOptions {
   readonly lines?: TopologyLines;
   /** Whether to lay out the network, which can take seconds. */
   readonly isDrawn?: boolean;
+  /** Replaces the usual changes. */
+  readonly rivalSets?: readonly RivalSet[];
   onProgress?(progress: ExplanationProgress): void;
 }
 
 export function explainPoint(
   catalog: Catalog,
   given: AllReduceSpec,
-  { lines = {}, isDrawn, onProgress }: ExplainOptions = {},
+  { lines = {}, isDrawn, rivalSets, onProgress }: ExplainOptions = {},
 ): Prepared<ExplanationDetails> {
   onProgress?.({ done: 0, total: MAX_SIMULATIONS });
   const spec = withDelegate(given, catalog);
   const baseline = runBaseline(catalog, spec);
   if (!baseline.ok) return baseline;
-  const { result, topology, network, use, trials, nSteps } = baseline.value;
+  const { result, topology, network, use, levels, trialOf, nSteps } = baseline.value;
+  const trials = rivalSets?.flatMap((set) => trialOf?.({ ...set, selection: 'rival' }) ?? []) ?? baseline.value.trials;
   const time = result.metrics.time ?? 0;
   const { changes, untried, nSimulations } = runTrials(trials, time, onProgress);
   const context = { network, use, nameOf: vertexNames(topology), sourceOf: linkSources(topology, network, lines) };
-  const cables = baseline.value.cables.map((links) => describeCable(links, context));
+  const cables = baseline.value.cables.map((links, cable) => describeCable(links, levels[cable], context));
   const limiting = causesOf(changes).find(isCableChange)?.cables ?? [];
   const idle = cables
     .flatMap(({ links }) => links)
@@ -60,6 +64,7 @@ export function explainPoint(
     algorithm: result.chosen ?? given.algorithm.label,
     topology: spec.topology.label,
     engine: result.engine ?? spec.engine.label,
+    size: spec.size,
     time,
     lowerBound: result.metrics.timeLowerBound ?? null,
     changes,

@@ -1,10 +1,13 @@
 /** Lists the changes to try on a point whose messages are simulated. */
 import type { Catalog } from '../../api/descriptor.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
+import { payloadTimes } from '../../networks/routing/utilization.ts';
 import { linkTimes } from '../collective/busiest-link.ts';
 import { cablesOfWinner, countLinkUse } from '../collective/link-use.ts';
 import type { Winner } from '../collective/prepare-collective.ts';
 import { type Prepared, prepareKind } from '../prepare.ts';
+import { argumentTrials } from './argument-trials.ts';
+import { cableLevels } from './cable-levels.ts';
 import { cableSets } from './cable-sets.ts';
 import { groupLinks } from './cables.ts';
 import { repeatWith, settingTrials } from './setting-trials.ts';
@@ -28,9 +31,7 @@ export function simulatedBaseline(
   const linkBusy = result.linkBusy!();
   const use = countLinkUse(winner, result.metrics.time ?? 0, linkBusy);
   // Engines report only the first job, and the engine of a plugin may report nothing.
-  const ofPayload = onFabric
-    ? linkTimes(network, onFabric.jobs)
-    : use.bytes?.map((bytes, link) => bytes / network.bandwidth[link]);
+  const ofPayload = onFabric ? linkTimes(network, onFabric.jobs) : use.bytes && payloadTimes(network, use.bytes);
   const busy = linkBusy.map((own, link) => Math.max(own, ofPayload?.[link] ?? 0));
   const used = [...cables.keys()].filter((cable) => cables[cable].some((link) => busy[link] > 0));
 
@@ -42,10 +43,12 @@ export function simulatedBaseline(
       return repeatWith(winner, { [set.kind]: factors });
     },
   });
-  const sets = cableSets(network, cables, used, busy);
+  const levels = cableLevels(network, cables);
+  const sets = cableSets(network, cables, used, busy, levels);
   const isFitted = network.shape.measuredFor !== undefined;
   const trials = [
     ...sets.filter(({ selection }) => selection === 'all').map(trialOf),
+    ...argumentTrials(catalog, spec, network),
     ...settingTrials(catalog, winner, schedule, spec.engine, result),
     ...sets.filter(({ selection }) => selection !== 'all' && !isFitted).map(trialOf),
   ];
@@ -56,7 +59,9 @@ export function simulatedBaseline(
       topology: onFabric?.fabric.cables ?? topology.value,
       network,
       cables,
+      levels,
       use,
+      ...(!isFitted && { trialOf }),
       trials,
       nSteps: schedule.nSteps,
       untried: isFitted ? [{ reason: 'fittedNetwork' }] : [],

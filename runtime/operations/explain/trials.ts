@@ -37,7 +37,11 @@ export interface Baseline extends Pick<Explanation, 'nSteps' | 'untried'> {
   readonly topology: BoundKind<TopologyDescriptor>;
   readonly network: Network;
   readonly cables: CableLinks;
+  /** Per cable. */
+  readonly levels: readonly string[];
   readonly use: LinkColumns;
+  /** Absent if single cables cannot be changed. */
+  trialOf?(set: CableSet): Trial;
   /** Most important first. The set of all cables precedes the other sets of its kind. */
   readonly trials: readonly Trial[];
 }

@@ -4,6 +4,7 @@ import type { Network } from '../../api/network.ts';
 import type { CableSpeed, RecordedNetwork } from '../../api/network-picture.ts';
 import { cableClasses, cablesOf, placesOf, sumPerSide } from '../../networks/routing/cables.ts';
 import { switchNames } from '../../networks/routing/fabric-of.ts';
+import { utilizationPerSide } from '../../networks/routing/utilization.ts';
 
 /** Directed links. Every point stores its network, and a still drawing with more is unreadable. */
 export const MAX_RECORDED_LINKS = 40_000;
@@ -32,8 +33,7 @@ export function recordedNetwork(
   };
   if (!bytes) return recorded;
   const sent = sumPerSide(cables, bytes);
-  const capacity = sumPerSide(cables, network.bandwidth);
-  const used = sent.map((load, side) => (load > 0 && time > 0 ? load / capacity[side] / time : 0));
+  const used = utilizationPerSide(network, bytes, time, cables);
   const busierSide = (sides: Float64Array): number[] =>
     speedOf.map((_, cable) => Number(Math.max(sides[2 * cable], sides[2 * cable + 1]).toPrecision(10)));
   return { ...recorded, load: busierSide(sent), utilization: busierSide(used) };

@@ -2,6 +2,7 @@
 import type { LinkUsage } from '../../api/traffic.ts';
 import type { BusiestLink } from '../../api/training.ts';
 import { vertexNames } from '../../networks/routing/fabric-of.ts';
+import { utilizationOf } from '../../networks/routing/utilization.ts';
 import type { NetworkHistory } from './network-history.ts';
 
 /** Engines round the times of links. */
@@ -14,7 +15,7 @@ export function busiestLinkOf(history: NetworkHistory, { busy, time, elapsed }: 
   if (!(busy[busiest] > 0 && elapsed > 0)) return undefined;
   return {
     name: nameOf(history, busiest),
-    utilization: Number((busy[busiest] / elapsed).toPrecision(6)),
+    utilization: Number(utilizationOf(busy[busiest], elapsed).toPrecision(6)),
     ...(busy[busiest] > time * (1 + TOLERANCE) && { isOverloaded: true }),
   };
 }

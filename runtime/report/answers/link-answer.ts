@@ -5,14 +5,8 @@ import type { Answer, ExperimentReport } from '../../api/report.ts';
 import type { RunRecord, SummaryRecord } from '../../api/run.ts';
 import { composeAnswer, sentencesOf, withSentences } from '../../base/notes/answer.ts';
 import { descriptionNote, warningNote } from '../../base/notes/note.ts';
-import {
-  BUSY,
-  busyLinkText,
-  sharesOf,
-  sharesText,
-  timeFactors,
-  totalTime,
-} from '../explanation/training/time-factors.ts';
+import { busyLinkText, sharesOf, sharesText, timeFactors, totalTime } from '../explanation/training/time-factors.ts';
+import { BUSY } from '../explanation/words.ts';
 import type { FinishedPoint } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { withPoint } from './fabric-answer.ts';

@@ -1,20 +1,31 @@
 /** Says why one of two points is slower, or why they tie. */
-import { type Cable, type Change, causesOf, type Explanation, isCableChange, MIN_GAIN } from '../../api/explanation.ts';
-import { formatNumber, formatQuantity } from '../../base/units/format.ts';
 import {
+  type Cable,
+  type CableChange,
+  type Change,
+  causesOf,
+  type Explanation,
+  isCableChange,
+  MIN_GAIN,
+} from '../../api/explanation.ts';
+import { andList } from '../../base/text/and-list.ts';
+import { formatNumber, formatQuantity } from '../../base/units/format.ts';
+import { areEqual } from '../comparison/verdict.ts';
+import { type GapReason, gapReason, haveSameCables } from './gap-reason.ts';
+import {
+  byteUnitOf,
   cablesName,
   countLinks,
   countText,
+  isLimit,
   maxBytes,
   maxUtilization,
   percentText,
   SETTING_WORDS,
   shortName,
   timeText,
+  wholeLevels,
 } from './words.ts';
-
-/** Times and amounts within this fraction of each other count as a tie. */
-const TIE = 0.01;
 
 /** `name` tells the point from the other one. */
 export type NamedExplanation = Explanation & { readonly name: string };
@@ -35,46 +46,58 @@ export function distinctName(own: readonly AxisText[], other: readonly AxisText[
     .join(', ');
 }
 
-const areClose = (a: number, b: number): boolean => Math.abs(a - b) <= TIE * Math.max(a, b);
 const nameOf = ({ name }: NamedExplanation): string => `\`${name}\``;
 const timesText = (ratio: number): string => `${formatNumber(ratio, 3)} times`;
 
-/** Whether the indices of their cables mean the same. Speeds may differ. */
-export const haveSameCables = ({ cables: a }: Explanation, { cables: b }: Explanation): boolean =>
-  a.length === b.length && a.every(({ from, to }, index) => from === b[index].from && to === b[index].to);
-
 /** Names are in backticks. */
 export function comparisonText(first: NamedExplanation, second: NamedExplanation): string {
-  if (areClose(first.time, second.time)) return tieText(first, second);
+  if (areEqual(first.time, second.time)) return tieText(first, second);
   const [slow, fast] = first.time > second.time ? [first, second] : [second, first];
   if (fast.time === 0) return `${nameOf(fast)} takes no time.`;
   const times = `${timeText(slow.time)} against ${timeText(fast.time)}`;
   return [
     `${nameOf(slow)} takes ${timesText(slow.time / fast.time)} as long as ${nameOf(fast)}: ${times}.`,
     ...reasonOf(slow, fast),
-    ...closingSettings(slow, fast),
-    ...(slow.engine === fast.engine ? [] : [`Their engines differ: \`${slow.engine}\` and \`${fast.engine}\`.`]),
   ].join(' ');
 }
 
 const hasFittedCosts = ({ untried }: Explanation): boolean => untried.some(({ reason }) => reason === 'fittedCosts');
 
-/** The reason is the kind of change that narrows the gap most. Both points may be limited by something else. */
+/** Without a change that closes the gap, only facts are stated. */
 function reasonOf(slow: NamedExplanation, fast: NamedExplanation): readonly string[] {
-  if (hasFittedCosts(slow) !== hasFittedCosts(fast)) {
-    const fitted = nameOf(hasFittedCosts(slow) ? slow : fast);
-    return [`Only ${fitted} includes the fitted costs of a library; \`fidelity ncclCosts\` gives them to both.`];
+  const reason = gapReason(slow, fast);
+  if (!reason) {
+    const fitted = [slow, fast].filter(hasFittedCosts);
+    return [
+      'No change that was tried closes much of the gap.',
+      ...idleDifference(slow, fast),
+      ...stepDifference(slow, fast),
+      ...(fitted.length === 1 ? [`Only ${nameOf(fitted[0])} includes the fitted costs of a library.`] : []),
+      ...(slow.engine === fast.engine ? [] : [`Their engines differ: \`${slow.engine}\` and \`${fast.engine}\`.`]),
+    ];
   }
-  const saving = ({ time, changes }: Explanation, kind: Change['kind']): number =>
-    Math.max(0, ...changes.filter((change) => change.kind === kind).map((change) => time - change.time));
-  const narrowing = ({ kind }: Change): number => saving(slow, kind) - saving(fast, kind);
-  const reason = slow.changes
-    .filter((change) => narrowing(change) > MIN_GAIN * (slow.time - fast.time))
-    .sort((a, b) => narrowing(b) - narrowing(a) || Number(b.isCause) - Number(a.isCause) || b.gain - a.gain)
-    .at(0);
-  if (!reason) return ['No change that was tried explains the gap.'];
-  const lead = reason === causesOf(slow.changes)[0] ? 'It is limited by' : 'The gap depends most on';
-  return [`${lead} ${limitName(reason, slow)}.`, ...differences(reason, slow, fast)];
+  const isOnlyFitted = reason.change.kind === 'overhead' && !hasFittedCosts(fast);
+  const fitted = `Only ${nameOf(slow)} includes the fitted costs of a library; \`fidelity ncclCosts\` gives them to both.`;
+  return [reasonText(reason, slow), ...(isOnlyFitted ? [fitted] : differences(reason.change, slow, fast))];
+}
+
+function reasonText({ change, otherTime }: GapReason, slow: Explanation): string {
+  const [own, other] = [change.time, otherTime].map(timeText);
+  const times = own === other ? `both take ${own}` : `they take ${own} and ${other}`;
+  if (!isCableChange(change)) {
+    const { limit, condition } = SETTING_WORDS[change.kind];
+    return `The gap comes from ${limit}: ${condition}, ${times}.`;
+  }
+  const factor = change.kind === 'bandwidth' ? 'twice' : 'half';
+  return `The gap comes from the ${change.kind} of ${changedInBoth(change, slow)}: with ${factor} as much, ${times}.`;
+}
+
+/** A change of whole levels includes their cables that only the faster point uses. */
+function changedInBoth(change: CableChange, slow: Explanation): string {
+  if (change.selection === 'all') return 'the cables';
+  const levels = wholeLevels(change, slow);
+  const isSingle = slow.cables.filter(({ level }) => levels?.includes(level)).length === 1;
+  return levels && !isSingle ? `the ${andList(levels.map((level) => `${level}s`))}` : cablesName(change, slow);
 }
 
 function limitName(cause: Change, explanation: Explanation): string {
@@ -84,14 +107,15 @@ function limitName(cause: Change, explanation: Explanation): string {
 
 function tieText(first: NamedExplanation, second: NamedExplanation): string {
   const times = [...new Set([first.time, second.time].map(timeText))];
-  const verdict = times.length > 1 ? `tie within ${percentText(TIE)}, at ${times.join(' and ')}` : `tie at ${times[0]}`;
-  const tie = `${nameOf(first)} and ${nameOf(second)} ${verdict}`;
+  const tie = `${nameOf(first)} and ${nameOf(second)} tie at ${times.join(' and ')}`;
   const [a, b] = [first, second].map(({ changes }) => causesOf(changes).at(0));
-  if (!a || !b) return `${tie}.`;
+  if (!a || !b || !isLimit(a, first) || !isLimit(b, second)) return `${tie}.`;
   const [ofFirst, ofSecond] = [cablesOf(a, first), cablesOf(b, second)];
   const [bytes, otherBytes] = [ofFirst, ofSecond].map(maxBytes);
-  const hasEqualLoad = a.kind === 'bandwidth' && b.kind === a.kind && bytes > 0 && areClose(bytes, otherBytes);
-  const load = hasEqualLoad ? ` Each sends up to ${formatQuantity(bytes, 'B')} over a limiting link.` : '';
+  const hasEqualLoad = a.kind === 'bandwidth' && b.kind === a.kind && bytes > 0 && areEqual(bytes, otherBytes);
+  const load = hasEqualLoad
+    ? ` Each sends up to ${formatQuantity(bytes, byteUnitOf(first, second))} over a limiting link.`
+    : '';
   const keyOf = (cables: readonly Cable[]): string => JSON.stringify(cables.map(({ from, to }) => [from, to]));
   const inSecond = new Set(ofSecond.map((cable) => keyOf([cable])));
   const common = a.kind === b.kind && ofFirst.find((cable) => inSecond.has(keyOf([cable])));
@@ -108,6 +132,7 @@ const cablesOf = (change: Change | undefined, { cables }: Explanation): readonly
 
 /** How the faster point differs in what limits the slower one. */
 function differences(cause: Change, slow: NamedExplanation, fast: NamedExplanation): readonly string[] {
+  if (cause.kind === 'channels') return idleNics(slow);
   if (!isCableChange(cause)) return [];
   const own = cablesOf(cause, slow);
   const isSameNetwork = haveSameCables(slow, fast);
@@ -117,15 +142,13 @@ function differences(cause: Change, slow: NamedExplanation, fast: NamedExplanati
   const hasOneSpeed = (cables: readonly Cable[]): boolean => new Set(cables.map((one) => one[cause.kind])).size === 1;
   const speeds =
     isSameNetwork || [own, others].every(hasOneSpeed) ? speedDifference(cause.kind, own, others, where) : [];
-  if (cause.kind === 'latency') {
-    const hasMoreSteps = slow.nSteps !== null && fast.nSteps !== null && slow.nSteps > fast.nSteps;
-    return [
-      ...speeds,
-      ...(hasMoreSteps ? [`It has ${slow.nSteps} steps, and ${nameOf(fast)} has ${fast.nSteps}.`] : []),
-    ];
-  }
+  if (cause.kind === 'latency') return [...speeds, ...stepDifference(slow, fast)];
   const isCounted = others.length > 0 && [...own, ...others].every(({ links }) => links[0].bytes !== null);
-  return [...speeds, ...(isCounted ? loadDifference(own, others, where) : []), ...idleDifference(slow, fast)];
+  return [
+    ...speeds,
+    ...(isCounted ? loadDifference(own, others, where, byteUnitOf(slow, fast)) : []),
+    ...idleDifference(slow, fast),
+  ];
 }
 
 function speedDifference(
@@ -144,15 +167,20 @@ function speedDifference(
   return a === b ? [] : [`That ${kind} is ${a}, against ${b} ${where}.`];
 }
 
-function loadDifference(own: readonly Cable[], others: readonly Cable[], where: string): readonly string[] {
+function loadDifference(
+  own: readonly Cable[],
+  others: readonly Cable[],
+  where: string,
+  byteUnit: string,
+): readonly string[] {
   const [bytes, otherBytes] = [own, others].map(maxBytes);
   const subject = own.length === 1 ? 'This cable carries' : 'These cables carry up to';
-  const load = `${subject} ${formatQuantity(bytes, 'B')} in one direction`;
+  const load = `${subject} ${formatQuantity(bytes, byteUnit)} in one direction`;
   if (otherBytes === 0) return [`${load}, and nothing ${where}.`];
   const unequal = bytes > otherBytes ? `${timesText(bytes / otherBytes)} as much as` : 'less than';
-  const amount = areClose(bytes, otherBytes) ? 'as much as' : unequal;
+  const amount = areEqual(bytes, otherBytes) ? 'as much as' : unequal;
   const [used, otherUsed] = [own, others].map(maxUtilization);
-  const waits = `The utilization there reaches only ${percentText(used)}, against ${percentText(otherUsed)}.`;
+  const waits = `The payload utilization there reaches only ${percentText(used)}, against ${percentText(otherUsed)}.`;
   return [`${load}, ${amount} ${where}.`, ...(used < (1 - MIN_GAIN) * otherUsed ? [waits] : [])];
 }
 
@@ -163,11 +191,14 @@ function idleDifference(slow: NamedExplanation, fast: NamedExplanation): readonl
   return [`${nameOf(slow)} leaves ${idle}, and ${nameOf(fast)} ${other === 0 ? 'none' : countText(other)}.`];
 }
 
-/** The settings that alone would close at least half of the gap. */
-function closingSettings(slow: NamedExplanation, fast: NamedExplanation): readonly string[] {
-  return slow.changes.flatMap((change) =>
-    isCableChange(change) || change.time > (slow.time + fast.time) / 2
-      ? []
-      : [`${nameOf(slow)} takes ${timeText(change.time)} ${SETTING_WORDS[change.kind].condition}.`],
-  );
+function idleNics(slow: NamedExplanation): readonly string[] {
+  const nics = slow.cables.filter(({ level }) => level === 'NIC cable');
+  const sending = nics.filter(({ vertices, links }) => links.at(vertices[0] < vertices[1] ? 0 : -1)?.bytes);
+  if (sending.length === 0 || sending.length === nics.length) return [];
+  return [`${nameOf(slow)} sends through ${countText(sending.length)} of ${countText(nics.length)} NICs.`];
+}
+
+function stepDifference(slow: NamedExplanation, fast: NamedExplanation): readonly string[] {
+  const hasMore = slow.nSteps !== null && fast.nSteps !== null && slow.nSteps > fast.nSteps;
+  return hasMore ? [`${nameOf(slow)} has ${slow.nSteps} steps, and ${nameOf(fast)} has ${fast.nSteps}.`] : [];
 }

@@ -10,10 +10,12 @@ import {
 } from '../../api/explanation.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import {
+  byteUnitOf,
   cablesName,
   capitalized,
   countLinks,
   countText,
+  isLimit,
   NOTICEABLE,
   percentText,
   SETTING_WORDS,
@@ -21,30 +23,33 @@ import {
 } from './words.ts';
 
 const UNTRIED = {
-  closedForm:
-    'The time comes from a closed form for identical nodes, which plans again after each change. Changes of single cables, interfaces, reductions and lockstep cannot be tried.',
-  fittedCosts:
-    'The time includes costs that were fitted to measurements of a library. Changes of its startup time, its latencies, its reductions and the order of its messages cannot be tried.',
+  closedForm: 'A closed form gives the time, so single cables were not tried.',
+  fittedCosts: 'The time includes the fitted costs of a library.',
   fittedNetwork: 'The network was fitted to measured times, so changes of single cables cannot be tried.',
 } as const;
 
 /** Names are in backticks. */
-export function explanationText(explanation: Explanation): string {
-  const { time, changes, idleLinks, untried } = explanation;
+export const explanationText = (explanation: Explanation, byteUnit = byteUnitOf(explanation)): string =>
+  `${causesText(explanation, byteUnit)} ${limitationsText(explanation)}`.trim();
+
+export const limitationsText = ({ untried, time }: Explanation): string =>
+  time > 0 ? untried.map(untriedText).join(' ') : '';
+
+export function causesText(explanation: Explanation, byteUnit: string): string {
+  const { time, changes, idleLinks } = explanation;
   if (time === 0) return 'It takes no time.';
   const [main, ...others] = causesOf(changes);
   const slower = changes.filter(({ gain }) => gain <= -NOTICEABLE);
   const nIdle = idleLinks?.length ?? 0;
   return [
     ...(main
-      ? mainCause(main, explanation)
+      ? mainCause(main, explanation, byteUnit)
       : [`No change that was tried saves ${percentText(MIN_GAIN)} of its ${timeText(time)}.`]),
     ...others.map((change) => `${conditionOf(change, explanation)} instead, it takes ${outcomeOf(change)}.`),
     ...slower.map((change) => `${conditionOf(change, explanation)}, it is slower: ${outcomeOf(change)}.`),
     ...(nIdle > 0
       ? [`The algorithm leaves ${countText(nIdle)} of ${countText(countLinks(explanation))} directed links idle.`]
       : []),
-    ...untried.map(untriedText),
   ].join(' ');
 }
 
@@ -56,8 +61,10 @@ function conditionOf(change: Change, explanation: Explanation): string {
   return `With ${change.kind === 'bandwidth' ? 'twice' : 'half'} the ${change.kind} of ${cablesName(change, explanation)}`;
 }
 
-function mainCause(cause: Change, explanation: Explanation): readonly string[] {
+function mainCause(cause: Change, explanation: Explanation, byteUnit: string): readonly string[] {
   const outcome = `${timeText(explanation.time)} become ${outcomeOf(cause)}.`;
+  if (!isLimit(cause, explanation))
+    return ['No single cost clearly limits it.', `${conditionOf(cause, explanation)}, ${outcome}`];
   if (!isCableChange(cause))
     return [`It is limited by ${SETTING_WORDS[cause.kind].limit}.`, `${conditionOf(cause, explanation)}, ${outcome}`];
   const name = cablesName(cause, explanation);
@@ -65,27 +72,26 @@ function mainCause(cause: Change, explanation: Explanation): readonly string[] {
   const whose = isSingle ? 'its' : 'their';
   const rest = otherCables(cause, explanation);
   if (cause.kind === 'latency') {
-    const subject =
-      cause.selection === 'longest' && !isSingle ? `${capitalized(name)} limit` : `The latency of ${name} limits`;
+    const subject = name.endsWith('latency') ? `${capitalized(name)} limit` : `The latency of ${name} limits`;
     return [`${subject} it.`, `With half ${whose} latency, ${outcome}`, ...rest];
   }
   return [
     `${capitalized(name)} ${isSingle ? 'limits it' : 'limit it together'}.`,
-    ...traffic(explanation, isSingle),
+    ...traffic(explanation, isSingle, byteUnit),
     `With twice ${whose} bandwidth, ${outcome}`,
     ...rest,
   ];
 }
 
-function traffic({ limitingLinks, changes }: Explanation, isSingle: boolean): readonly string[] {
+function traffic({ limitingLinks, changes }: Explanation, isSingle: boolean, byteUnit: string): readonly string[] {
   const busiest = limitingLinks.at(0);
   if (!busiest?.bytes) return [];
   const { bytes, utilization, messagesPerStep, isEveryStep, lanes, idleLanes } = busiest;
   const hasNeighbors = changes.some(({ kind }) => kind === 'otherJobs');
-  const [amount, share] = [formatQuantity(bytes, 'B'), percentText(utilization ?? 0)];
+  const [amount, share] = [formatQuantity(bytes, byteUnit), percentText(utilization ?? 0)];
   const load = hasNeighbors
-    ? `${amount} of this job in one direction, which uses ${share} of its capacity`
-    : `${amount} in one direction, at ${share} utilization`;
+    ? `${amount} of this job's payload in one direction, which uses ${share} of its capacity`
+    : `${amount} in one direction, at ${share} payload utilization`;
   const shared = lanes > 1 ? `one of its ${lanes} lanes` : 'it';
   const messages = `${messagesPerStep} messages${hasNeighbors ? ' of all jobs' : ''} share ${shared}`;
   const sharing = isEveryStep ? `${messages} in every step` : `up to ${messages} in a step`;

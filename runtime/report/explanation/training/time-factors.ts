@@ -11,8 +11,6 @@ export const ACTIVITIES = ['computing', 'sending', 'waiting'] as const;
 export const FACTOR_METRICS = ['steps', 'elapsedTime', 'computeTime', 'exposedCommunication'] as const;
 /** Smaller shares of the time are not mentioned. */
 const MIN_SHARE = 0.005;
-/** A link with a lower utilization is not named, and does not limit a run. */
-export const BUSY = 0.5;
 
 /** From the means over the metrics of some runs; `undefined` without simulated time. */
 export function timeFactors(runs: readonly Readonly<Record<string, unknown>>[]): TimeFactors | undefined {

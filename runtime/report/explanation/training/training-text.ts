@@ -8,8 +8,8 @@ import type {
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';
 import { formatNumber } from '../../../base/units/format.ts';
 import { compareScores, type Score } from '../../comparison/verdict.ts';
-import { capitalized, timeText } from '../words.ts';
-import { BUSY, busyLinkText, factorsComparison, sharesText } from './time-factors.ts';
+import { BUSY, capitalized, timeText } from '../words.ts';
+import { busyLinkText, factorsComparison, sharesText } from './time-factors.ts';
 
 export const listed = ({ changes }: TrainingExplanation, list: ChangeList | null): readonly TrainingChange[] =>
   changes.filter((change) => change.list === list);

@@ -15,6 +15,7 @@ import { createPointRunner } from '../../../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { comparisonText } from '../../../../runtime/report/explanation/comparison-text.ts';
 import { explanationText } from '../../../../runtime/report/explanation/explanation-text.ts';
+import { gapReason, missingSets, withRivalSets } from '../../../../runtime/report/explanation/gap-reason.ts';
 import { cases, itLong } from '../../../size.ts';
 
 const [DECLARATIONS] = readFileSync('examples/bottleneck.syncline', 'utf8').split('\nexperiment ');
@@ -108,9 +109,46 @@ describe('the explanation of a collective', () => {
     });
     assert.match(
       comparisonText(await at('10 GB/s'), await at('2 GB/s')),
-      /450 ms against 410 ms. The gap depends most on the bandwidth/,
+      /450 ms against 410 ms. The gap comes from the bandwidth/,
     );
     assert.match(await compared('allreduce 1 MB on h100(1)', 'nccl', 'ring'), /Only `nccl` includes the fitted costs/);
+  });
+
+  itLong('blames idle NICs instead of fitted costs, and no cables that are barely used', async () => {
+    const text = await compared('allreduce 1 GB on h100(2)', 'ring', 'nccl');
+    assert.match(text, /The gap comes from idle NICs.* `ring` sends through 2 of 16 NICs\.$/);
+    assert.match(
+      explanationText(await explained('allreduce 4 MiB on h100(4) using nccl')),
+      /^It is limited by NCCL's overhead/,
+    );
+  });
+
+  it('names the level of cables that closes a gap, with the times of both edited files', async () => {
+    const body = (rule: string, spines = 25): string =>
+      `allreduce 64 MB on leafSpine(4, 4, 4, bandwidth: 25 GB/s, spineBandwidth: ${spines} GB/s, latency: 1 us) using halvingDoubling\nroutes ${rule}`;
+    const slow = { ...(await explained(body('ecmp'))), name: 'ecmp' };
+    const fast = { ...(await explained(body('spray'))), name: 'spray' };
+    assert.match(comparisonText(fast, slow), /The gap comes from the bandwidth of the uplinks/);
+    assertClose(gapReason(slow, fast)!.change.time, await timeOf(body('ecmp', 50)));
+    assertClose(gapReason(slow, fast)!.otherTime, await timeOf(body('spray', 50)));
+    assert.doesNotMatch(comparisonText(fast, slow) + explanationText(slow), /iB/);
+  });
+
+  it('tries the slow cable of one point on the other one too', async () => {
+    const body = (speed: number): string =>
+      `allreduce 6 MB on weakLink(switched(4, bandwidth: 1 GB/s), 2, 4, ${speed}) using ring`;
+    const slow = await explained(body(0.5));
+    const fast = await explained(body(1));
+    assert.deepEqual(missingSets(slow, fast), []);
+    const further = explainPoint(builtinCatalog, (await prepared(body(1), '')).spec, {
+      rivalSets: missingSets(fast, slow),
+    });
+    assert.ok(further.ok);
+    const completed = withRivalSets(fast, further.value.explanation);
+    assert.match(
+      comparisonText({ ...slow, name: 'a' }, { ...completed, name: 'b' }),
+      /cable between `rank 2` and `switch 0`: with twice as much, both take 9 ms/,
+    );
   });
 
   it('counts idle lanes', async () => {
@@ -118,7 +156,7 @@ describe('the explanation of a collective', () => {
     const found = await explained('sendrecv [(0, 1, 1 GB)] on pair using direct', pair);
     assert.match(
       explanationText(found),
-      /at 25 % utilization. The routes use only 1 of its 4 lanes.* 7 of 8 directed links idle/,
+      /at 25 % payload utilization. The routes use only 1 of its 4 lanes.* 7 of 8 directed links idle/,
     );
   });
 
@@ -159,6 +197,17 @@ describe('the explanation of a collective', () => {
       '100',
     ],
     ['bandwidth', 'allreduce 1 GB on switched(8, bandwidth: 100 GB/s) using ring\nfidelity ncclCosts', '100', '200'],
+    ['channels', 'allreduce 1 GB on h100(2) using ring', 'ring', 'ring(channels: 8)'],
+    ['overhead', 'allreduce 8 KiB on h100(2) using nccl', 'nccl', 'nccl(overhead: 0.5)'],
+    ['overhead', 'allreduce 8 KiB on h100(1) using ring\nfidelity ncclCosts(overhead: 3)', '3)', '1.5)'],
+    ['protocol', 'allreduce 1 GB on h100(1) using nccl(protocol: LL)', 'LL', 'auto'],
+    ['buffers', 'allreduce 64 KiB on racks using ring\nfidelity packet(buffer: 512 B)', '512', '0'],
+    [
+      'messageFlowControl',
+      'allreduce 64 KiB on racks using ring\nfidelity packet',
+      'packet',
+      'packet(flowControl: message)',
+    ],
   ];
   for (const [kind, body, from, to] of EDITS) {
     itLong(`has the time of the edited file for ${kind}: ${body.replace('\n', ' ')}`, async () => {

@@ -1,0 +1,203 @@
+/** Explanations of trainings find planted settings, and their numbers equal runs of the edited files. */
+import assert from 'node:assert/strict';
+import { createAnalyzer } from '../../../../language/analyze.ts';
+import { linesOfTopologies } from '../../../../runtime/api/point-details.ts';
+import type { TrainSpec } from '../../../../runtime/api/run.ts';
+import type { ChangeList, RerunPlan, TrainingExplanation } from '../../../../runtime/api/training-explanation.ts';
+import { expand } from '../../../../runtime/operations/expand.ts';
+import { explainTraining } from '../../../../runtime/operations/explain/training/explain-training.ts';
+import { judgeChange } from '../../../../runtime/operations/explain/training/judge-change.ts';
+import { planReruns } from '../../../../runtime/operations/explain/training/plan-reruns.ts';
+import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
+import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import { createReport } from '../../../../runtime/report/create-report.ts';
+import {
+  changeName,
+  listed,
+  trainingComparison,
+  trainingText,
+} from '../../../../runtime/report/explanation/training/training-text.ts';
+import { itLong } from '../../../size.ts';
+import { sweepHere } from './sweep-here.ts';
+
+const analyze = createAnalyzer(builtinCatalog);
+
+const DECLARATIONS = `topology racks() {
+  node gpu[4]
+  switch top[2]
+  for g in 0 ..< 4 { link gpu[g] <-> top[g div 2] (bandwidth: 50 GB/s) }
+  link top[0] <-> top[1] (bandwidth: 1 MB/s)
+}
+optimizer mine(pace: positive) {
+  x = x - pace * average(gradientAt(x))
+}
+`;
+const BOWL = 'quadratic([1, 0.5], noise: 0.01)';
+const TEAM = 'across workers(4, computeTime: 10 ms';
+const WAN = 'on ring(4, bandwidth: 1 GB/s, latency: 10 ms) using ring';
+const fileOf = (training: string): string => `${DECLARATIONS}experiment e {\ntrain ${training}\n}`;
+
+async function plannedOf(text: string) {
+  const { planned, issues } = await analyze(text, 'memory:/e.syncline');
+  assert.ok(planned, JSON.stringify(issues));
+  return { experiment: planned.plan.experiments[0], lines: linesOfTopologies(planned.places.bodies) };
+}
+
+async function explained(training: string): Promise<TrainingExplanation> {
+  const text = fileOf(training);
+  const { experiment, lines } = await plannedOf(text);
+  const plan = planReruns(builtinCatalog, experiment, expand(experiment)[0].spec as TrainSpec, lines);
+  let nRuns = 0;
+  const found = await explainTraining(experiment, JSON.parse(JSON.stringify(plan)), {
+    text,
+    run(sweep, onRecord) {
+      nRuns += expand(sweep).length;
+      return sweepHere(builtinCatalog)(sweep, onRecord);
+    },
+  });
+  assert.ok(!('problem' in found), JSON.stringify(found));
+  assert.equal(found.nRuns, nRuns);
+  assert.ok(nRuns <= 40);
+  return found;
+}
+
+const PLANTS: readonly (readonly [ChangeList, name: string, training: string, from: string, to: string])[] = [
+  [
+    'faster',
+    '`stragglers: 0` (worker 0)',
+    `sgd(0.5) ${TEAM},\nstragglers: 1, slowdown: 5) until loss <= 0.001`,
+    'stragglers: 1',
+    'stragglers: 0',
+  ],
+  [
+    'faster',
+    '`computeTime` of at most 1 s (slowest: worker 2)',
+    'sgd(0.5)\nacross workers(3, computeTime: [1 s, 1 s, 7 s]) for 9 steps',
+    '7 s',
+    '1 s',
+  ],
+  ['faster', '`latency: 0 s`', `sgd(0.5) ${TEAM}, jitter: 0.1)\n${WAN} for 9 steps`, 'latency: 10 ms', 'latency: 0 s'],
+  ['faster', '`latency: 1 ms`', `sgd(0.1) ${TEAM})\n${WAN} for 1 s`, 'latency: 10 ms', 'latency: 1 ms'],
+  [
+    'faster',
+    '`speed: 1` (cable rank 1 ↔ switch 0)',
+    `sgd(0.5) ${TEAM}, gradient: 1 MB)\non weakLink(switched(4, bandwidth: 1 GB/s), 1, 4, 2%) using ring for 9 steps`,
+    '2%',
+    '1',
+  ],
+  [
+    'faster',
+    '10 × `bandwidth` in line 5 (cable top[0] ↔ top[1])',
+    `sgd(0.5) ${TEAM}, gradient: 1 MB) on racks using ring for 9 steps`,
+    '1 MB/s',
+    '10 MB/s',
+  ],
+  [
+    'faster',
+    '10 × `networkBandwidth`',
+    'sgd(0.5) across workers(16, computeTime: 1 ms, gradient: 1 GB)\non h100(2, networkBandwidth: 5 GB/s) using nccl for 3 steps',
+    '5 GB/s',
+    '50 GB/s',
+  ],
+  ['learning', '`pace: 0.125`', `\nmine(0.05) ${TEAM}) for 20 steps`, '0.05', '0.125'],
+  ['learning', '`delay: noDelay`', `sgd(0.9) ${TEAM},\ndelay: fixed(9)) for 20 steps`, 'fixed(9)', 'noDelay'],
+  ['learning', '`lr: 0.25`', 'sgd(0.1) until loss <= 0.001 within 30 steps', 'sgd(0.1)', 'sgd(0.25)'],
+];
+
+describe('the explanation of a training', () => {
+  for (const [list, name, rest, from, to] of PLANTS) {
+    itLong(`lists ${name} first, with its line and the results of the edited file`, async () => {
+      const training = `${BOWL} with ${rest}`;
+      const [first] = listed(await explained(training), list);
+      assert.equal(changeName(first), name);
+      const text = fileOf(training);
+      assert.ok(text.split('\n')[first.source!.line - 1].includes(from));
+      const { experiment } = await plannedOf(text.replace(from, to));
+      const edited = [...runExperiment({ ...experiment, repeat: first.runs.length }, builtinCatalog)];
+      assert.deepEqual(
+        first.runs.map(({ steps, time, loss }) => [steps, time, loss]),
+        edited
+          .filter((record) => record.type === 'summary')
+          .map(({ metrics }) => [metrics.steps, metrics.elapsedTime ?? null, metrics.loss]),
+      );
+    });
+  }
+
+  it('says what prevents a divergence, and when nothing helps', async () => {
+    assert.equal(
+      trainingText(await explained(`${BOWL} with sgd(4) for 40 steps`)),
+      'All 4 seeds diverge. This change prevents it: `lr: 1`.',
+    );
+    assert.match(
+      trainingText(await explained(`quadratic([1]) with sgd(1) ${TEAM}) for 9 steps`)),
+      /No change .* faster. No change .* learn clearly more/,
+    );
+  });
+
+  it('gains no time from a change that misses the target', async () => {
+    const found = await explained(
+      `quadratic([1]) with sgd(0.1) ${TEAM}, stragglers: 1) until loss <= 1e-9 within 9 steps`,
+    );
+    assert.deepEqual(listed(found, 'faster'), []);
+    assert.deepEqual(listed(found, 'learning').map(changeName), ['`lr: 0.25`']);
+  });
+
+  itLong('tries pairs if each of two settings ruins the run', async () => {
+    const found = await explained(
+      `${BOWL} with sgd(1) ${TEAM}, corrupted: 25%, attack: signFlip(5), delay: fixed(12)) for 60 steps`,
+    );
+    assert.equal(changeName(found.changes[0]), '`corrupted: 0` with `delay: noDelay`');
+  });
+
+  it('lists no gain within the noise of the seeds', () => {
+    const runsWith = (times: readonly number[]) =>
+      times.map((time, seed) => ({
+        outcome: { seed, time, steps: 1, loss: 1, diverged: false, reached: false },
+        start: 1,
+        tail: 0,
+        end: 0,
+      }));
+    const plan = { spec: { stop: {} }, hasTarget: false } as RerunPlan;
+    const change = { kind: 'removal', label: '', edits: [] } as const;
+    const statusOf = (times: readonly number[]) =>
+      judgeChange(plan, runsWith([8, 16, 80, 8]), { change, runs: runsWith(times) }).status;
+    assert.equal(statusOf([4, 9, 38, 4]), 'clear');
+    assert.equal(statusOf([9, 16, 4, 7]), 'large');
+  });
+
+  itLong('factors the times of two points, and applies a change to both', async () => {
+    const at = async (name: string) => ({
+      ...(await explained(`${BOWL} with ${name} ${TEAM}) ${WAN} for 12 steps`)),
+      name,
+    });
+    // An all-reduce has six rounds of 10 ms.
+    assert.match(
+      trainingComparison(await at('localSgd(0.1, 6)'), await at('sgd(0.1)')),
+      /^`sgd\(0.1\)` takes 3.5 times as long .*: equally many steps, each 3.5 times as long. Per step, sending takes 60 ms against 10 ms. The gap closes with `latency: 0 s`/,
+    );
+  });
+});
+
+describe('the answer of a training', () => {
+  async function reportOf(training: string) {
+    const { experiment } = await plannedOf(fileOf(`${BOWL} with ${training}`));
+    return createReport(experiment, [...runExperiment(experiment, builtinCatalog)]);
+  }
+
+  it('gives the shares of a step, and names a link only if it is busy', async () => {
+    const waiting = await reportOf(`sgd(0.1) ${TEAM}, stragglers: 1, slowdown: 5) on racks using ring for 3 steps`);
+    assert.match(waiting.answer!.text, /A step takes 50.01 ms: 40 % computing and 60 % waiting.$/);
+    const sending = await reportOf(`sgd(0.1) ${TEAM}, gradient: 1 MB) on racks using ring for 3 steps`);
+    assert.match(sending.answer!.text, /99 % sending. The busiest link is top/);
+  });
+
+  it('notes that an aggregator favors workers with more neighbours', async () => {
+    const notesOn = async (network: string) =>
+      String(
+        (await reportOf(`gossipSgd(0.1) ${TEAM}, aggregator: median) on ${network}(4, bandwidth: 1 GB/s) for 3 steps`))
+          .notes,
+      );
+    assert.match(await notesOn('line'), /more neighbours/);
+    assert.doesNotMatch(await notesOn('ring'), /more neighbours/);
+  });
+});
