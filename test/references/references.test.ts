@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { formatExplanation } from '../../cli/print/format-explanation.ts';
 import { describePoints } from '../../driver/explain-points.ts';
-import type { Explanation } from '../../runtime/api/explanation.ts';
+import type { Explanation, RivalSet } from '../../runtime/api/explanation.ts';
 import type { Experiment, PlannedFile } from '../../runtime/api/plan.ts';
 import { linesOfTopologies, linkName } from '../../runtime/api/point-details.ts';
 import { expand } from '../../runtime/operations/expand.ts';
@@ -13,6 +13,7 @@ import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { searchInThread } from '../../runtime/operations/search/search-in-thread.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
+import { missingSets, withRivalSets } from '../../runtime/report/explanation/gap-reason.ts';
 import { analyze } from '../language/marks.ts';
 import { itLong } from '../size.ts';
 import { assertReference } from './assert-reference.ts';
@@ -57,13 +58,20 @@ function furtherFields({ nSteps, nSimulations, lowerBound, limitingLinks, idleLi
 }
 
 describeReferences('explanations', (experiment, { places }) => {
-  const found = expand(experiment).map(({ index, spec }) => {
+  const points = expand(experiment);
+  const explainAt = (index: number, rivalSets?: readonly RivalSet[]): Explanation => {
+    const { spec } = points[index];
     assert.ok(spec.sentence === 'allreduce');
-    const details = explainPoint(builtinCatalog, spec, { lines: linesOfTopologies(places.bodies) });
+    const details = explainPoint(builtinCatalog, spec, { lines: linesOfTopologies(places.bodies), rivalSets });
     assert.ok(details.ok, JSON.stringify(details));
-    return [index, details.value.explanation] as const;
+    return details.value.explanation;
+  };
+  const alone = points.map(({ index }) => explainAt(index));
+  const found = alone.map((own, index) => {
+    const sets = alone.length === 2 ? missingSets(own, alone[1 - index]) : [];
+    return sets.length > 0 ? withRivalSets(own, explainAt(index, sets)) : own;
   });
-  const explained = describePoints(experiment, new Map(found));
+  const explained = describePoints(experiment, new Map(found.entries()));
   const printed = formatExplanation(explained, 'explanations.syncline');
   return `${[printed, ...explained.points.map(furtherFields)].join('\n\n')}\n`;
 });

@@ -1,11 +1,79 @@
-/** A person who has written an algorithm finds out why it loses. */
+/** A person finds out why an algorithm or a training loses. */
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import * as path from 'node:path';
 import { TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { fabricPanels } from './harness/fabric-panels.ts';
+import { IN_SMALL_WINDOW, openPlainPanel } from './harness/plain-panel.ts';
 import { readPlots } from './harness/read-panel.ts';
 import { beginScenario } from './harness/scenario.ts';
 
+const METHODS = `topology wan = switched(8, bandwidth: 100 Mbps, latency: 20 ms)
+
+experiment methods {
+  vary (method, comp) = [
+    (sgd(lr: 0.5), uncompressed),
+    (localSgd(lr: 0.5, period: 8), uncompressed),
+    (sgd(lr: 0.5), topK(1%))
+  ]
+  train softmaxRegression(digits, batch: 4) with method
+    across workers(8, compressor: comp, errorFeedback: true, computeTime: 50 ms, gradient: 10 MB)
+    on wan using ring for 24 steps
+}
+`;
+
+describe('explanations in a plain page', () => {
+  it('compare two trainings at once, and apply a change to both on request', async () => {
+    const { panel, run, shoot, messages } = await openPlainPanel(IN_SMALL_WINDOW);
+    await run(METHODS);
+    await panel.locator('.figures tbody button').nth(2).click();
+    await panel.getByText('12 % computing and 88 % sending').waitFor();
+    assert.ok((await panel.locator('.point h2').first().boundingBox())!.height < 50);
+    assert.doesNotMatch(await panel.locator('.comparison').innerText(), /\d (ms|%)/);
+    await panel.getByLabel('Compare with').selectOption({ index: 2 });
+    await panel.getByText('equally many steps, each').waitFor();
+    assert.ok(!messages.some((message) => 'explains' in message));
+    await panel.getByRole('button', { name: 'Explain' }).click();
+    await panel.getByText('The order reverses with latency: 0 s for both').waitFor();
+    await shoot('explain-trainings');
+  });
+
+  it('fold what matters less about two collectives', async () => {
+    const { panel, runFile, shoot } = await openPlainPanel();
+    await runFile('examples/bottleneck.syncline', 'race');
+    await panel.locator('.figures tbody button').first().click();
+    await panel.getByLabel('Compare with').selectOption('ring');
+    await panel.getByText('The gap comes from').waitFor();
+    await shoot('explain-collectives');
+    assert.equal(await panel.locator('.changes li:visible').count(), 4);
+    await panel.getByText('Details and other changes').first().click();
+    await panel.getByText('lower bound, unchanged').first().waitFor();
+  });
+});
+
 describe('explanations in the user interface', () => {
+  it('lead in three clicks from a slow training to the latency in its file', async () => {
+    const { page, workbench, workspace } = await beginScenario({
+      width: 1100,
+      height: 720,
+    });
+    const { panel } = fabricPanels(page, workbench, workspace.folder);
+    writeFileSync(path.join(workspace.folder, 'methods.syncline'), METHODS);
+    await workbench.openFile('methods.syncline');
+    await workbench.putCursorBehind('train');
+    await page.keyboard.press('F5');
+    await panel.locator('.badge[data-state=done]').waitFor();
+    await panel.locator('.figures tbody button').nth(2).click();
+    await panel.getByText('at most 40 runs').waitFor();
+    await workbench.shoot('explain-training-opened');
+    await panel.getByRole('button', { name: 'Explain' }).click();
+    // Each of 24 steps has 7 rounds over two cables.
+    await panel.getByText('which saves 6.72 s').waitFor();
+    await panel.getByRole('button', { name: 'latency: 0 s' }).click();
+    await page.locator('.statusbar').getByText('Ln 1, Col 1').waitFor();
+    await workbench.shoot('explain-training');
+  });
+
   it('lead from a bar to the limiting cable, a second point, the `link` statement and the shared steps', async () => {
     const { page, workbench, workspace } = await beginScenario({
       examples: ['bottleneck.syncline'],

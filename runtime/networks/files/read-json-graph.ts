@@ -80,13 +80,13 @@ export function graphInJson({ root, lineOf }: LocatedJson): Graph {
   if (ranksPerNode !== undefined && ranks.count % ranksPerNode !== 0) {
     throw new FileError(1, `\`ranksPerNode\` must divide the ${ranks.count} ranks, found ${ranksPerNode}`);
   }
-  const names = ranks.names.slice();
-  for (const [index, name] of switches.names.entries()) names[ranks.count + index] = name;
+  const byVertex: string[] = [];
+  for (const [name, vertex] of names) byVertex[vertex] = name;
   return {
     nRanks: ranks.count,
     nSwitches: switches.count,
     links,
-    ...(names.length > 0 && { names }),
+    ...(names.size > 0 && { names: byVertex }),
     ...(ranksPerNode !== undefined && { ranksPerNode }),
   };
 }

@@ -137,8 +137,11 @@ function differences(cause: Change, slow: NamedExplanation, fast: NamedExplanati
   const own = cablesOf(cause, slow);
   const isSameNetwork = haveSameCables(slow, fast);
   const rival = isSameNetwork ? cause : fast.changes.find(({ kind, isCause }) => isCause && kind === cause.kind);
-  const others = cablesOf(rival, fast);
-  const where = isSameNetwork ? `under ${nameOf(fast)}` : `on the cables that limit ${nameOf(fast)}`;
+  const levels = isSameNetwork ? undefined : wholeLevels(cause, slow);
+  const inLevels = fast.cables.filter(({ level }) => levels?.includes(level));
+  const others = inLevels.length > 0 ? inLevels : cablesOf(rival, fast);
+  const where =
+    isSameNetwork || inLevels.length > 0 ? `under ${nameOf(fast)}` : `on the cables that limit ${nameOf(fast)}`;
   const hasOneSpeed = (cables: readonly Cable[]): boolean => new Set(cables.map((one) => one[cause.kind])).size === 1;
   const speeds =
     isSameNetwork || [own, others].every(hasOneSpeed) ? speedDifference(cause.kind, own, others, where) : [];

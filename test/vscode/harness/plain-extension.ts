@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url';
 import type { FromPanel, ResultsView, ToPanel } from '../../../client/messages.ts';
 import { createPageCharts } from '../../../client/panel/page-charts.ts';
 import { readPanelMessage } from '../../../client/panel/read-panel-message.ts';
+import { rerunDetails } from '../../../client/panel/rerun-details.ts';
 import { storedPoint } from '../../../client/panel/stored-point.ts';
 import { createViewSender } from '../../../client/panel/view-sender.ts';
 import { readImported, readImportedBytes, readImportedFolder } from '../../../driver/read-imported.ts';
@@ -27,6 +28,7 @@ import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { exportersFor } from '../../../runtime/plugins/exporters.ts';
 import { writtenChoice } from '../../../runtime/report/default-charts/chart-line.ts';
 import { writeTo } from '../../language/editor/write/write-to.ts';
+import { sweepHere } from '../../runtime/operations/explain/sweep-here.ts';
 
 export interface RunOptions {
   /** The path of the text, from which its imports and data files are found. */
@@ -75,7 +77,11 @@ async function errorsIn(text: string, file: string): Promise<readonly string[]> 
   return issues.filter(({ severity }) => severity === 'error').map(({ message }) => message);
 }
 
-function detailsOf(run: StoredRun, { axes, replay, explains }: Extract<FromPanel, { type: 'details' }>): PointDetails {
+async function detailsOf(
+  run: StoredRun,
+  text: string,
+  { axes, replay, explains, rivalSets }: Extract<FromPanel, { type: 'details' }>,
+): Promise<PointDetails> {
   const { records, experiment, bodies } = run;
   const stored = !replay && !explains && storedPoint(records, experiment.name, axes);
   if (stored) return stored;
@@ -83,10 +89,14 @@ function detailsOf(run: StoredRun, { axes, replay, explains }: Extract<FromPanel
     axes,
     lines: linesOfBodies(bodies),
     topologyLines: linesOfTopologies(bodies),
+    rivalSets,
     explains: explains && 'withNetwork',
     replay: replay ?? 'ifQuick',
   } as const;
-  return JSON.parse([...answerInTime(experiment, question, builtinCatalog, STOPPED_CLOCK)].join(''));
+  const details = JSON.parse([...answerInTime(experiment, question, builtinCatalog, STOPPED_CLOCK)].join(''));
+  return details.kind === 'reruns'
+    ? rerunDetails(experiment, details, { run: sweepHere(builtinCatalog), text })
+    : details;
 }
 
 export function createPlainExtension(post: (message: ToPanel) => void) {
@@ -138,7 +148,7 @@ export function createPlainExtension(post: (message: ToPanel) => void) {
       else if (message.type === 'received') views.received();
       else if (message.type === 'image' || message.type === 'charts') shown.receive(message);
       else if (message.type === 'details') {
-        post({ type: 'details', nth: message.nth, details: detailsOf(latest(), message) });
+        void detailsOf(latest(), text, message).then((details) => post({ type: 'details', nth: message.nth, details }));
       } else if (message.type === 'drawChart') {
         const { nth, chart: place, choice, earlier } = message;
         const { records, report } = earlier ? runs[Number(earlier.run)] : latest();

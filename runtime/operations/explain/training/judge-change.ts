@@ -14,11 +14,11 @@ import { hasTimeBudget } from './rerun-experiment.ts';
 /** A change that gains less with its first seed gets no further ones. */
 const PROMISING = Math.log(1.15);
 const FASTER = Math.log(1.25);
-/** Almost any training learns a little more with larger batches or further tuning. */
+/** Almost any training learns a little more with larger batches. */
 const LEARNING: Readonly<Record<ChangeKind, number>> = {
   removal: Math.log(1.4),
   resource: Math.log(1.7),
-  tuning: Math.log(1.7),
+  tuning: Math.log(1.4),
 };
 /** Gains above this fraction of the largest one count as similar. */
 const SIMILAR = 0.8;

@@ -14,7 +14,6 @@ import { linkChanges } from './link-changes.ts';
 
 /** Larger networks are not built to compare their links. */
 const MAX_LINKS = 50_000;
-const COMPLETE_GRAPH = 'fullyConnected';
 
 export function networkChanges(
   context: ChangeContext,
@@ -77,6 +76,16 @@ function completeGraph(catalog: Catalog, spec: TrainSpec, { shape, bandwidth, la
   const nPairs = shape.nRanks * (shape.nRanks - 1);
   if (nPairs > MAX_LINKS || shape.nLinks >= nPairs) return [];
   const args = { nodes: shape.nRanks, bandwidth: Math.min(...bandwidth), latency: Math.max(...latency) };
-  const value = completeKind({ category: 'topology', kind: COMPLETE_GRAPH, label: COMPLETE_GRAPH, args }, catalog);
-  return [{ kind: 'resource', label: `a \`${COMPLETE_GRAPH}\` network`, edits: [{ path: ['topology'], value }] }];
+  for (const { category, name } of catalog.kinds.filter((kind) => kind.category === 'topology')) {
+    const value = completeKind({ category, kind: name, label: name, args }, catalog);
+    if (isCompleteGraph(catalog, value, shape.nRanks))
+      return [{ kind: 'resource', label: `a \`${name}\` network`, edits: [{ path: ['topology'], value }] }];
+  }
+  return [];
+}
+
+function isCompleteGraph(catalog: Catalog, topology: KindValue, nRanks: number): boolean {
+  const bound = prepareKind(catalog, 'topology', topology);
+  const shape = bound.ok ? bound.value.descriptor.shape(bound.value.values) : undefined;
+  return shape?.complete === true && shape.nRanks === nRanks;
 }
