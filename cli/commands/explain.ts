@@ -49,9 +49,11 @@ export async function explain(
         ),
       onOutput: output.add,
       onProgress: (progress) => {
+        const before = found;
         found = foundSoFar(progress);
+        const latest = found.filter((line) => !before.includes(line));
         const { point, done, total } = progress;
-        status.show([`point ${point}: ${done} of at most ${total} simulations`, ...found.slice(0, 1)].join('; '));
+        status.show([`point ${point}: ${done} of at most ${total} simulations`, ...latest.slice(0, 1)].join('; '));
       },
     },
     environment,
@@ -73,10 +75,8 @@ export async function explain(
   return 0;
 }
 
-/** The listed changes of a training, or else its latest result. */
+/** The result of each change of a training. */
 function foundSoFar({ partial }: ExplanationProgress): readonly string[] {
   if (!partial) return [];
-  const listed = partial.changes.filter(({ list }) => list);
-  const shown = listed.length > 0 ? listed : partial.changes.slice(-1);
-  return shown.map((change) => plainText(`${changeName(change)}: ${resultText(change, partial)}`));
+  return partial.changes.map((change) => plainText(`${changeName(change)}: ${resultText(change, partial)}`));
 }

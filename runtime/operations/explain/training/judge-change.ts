@@ -13,12 +13,14 @@ import { hasTimeBudget } from './rerun-experiment.ts';
 
 /** A change that gains less with its first seed gets no further ones. */
 const PROMISING = Math.log(1.15);
-const FASTER = Math.log(1.25);
+const FASTER = Math.log(1.2);
+/** Faster steps that raise the loss by this much are no gain. */
+const HARMFUL = Math.log(1.4);
 /** Almost any training learns a little more with larger batches. */
 const LEARNING: Readonly<Record<ChangeKind, number>> = {
-  removal: Math.log(1.4),
+  removal: Math.log(1.3),
   resource: Math.log(1.7),
-  tuning: Math.log(1.4),
+  tuning: Math.log(1.3),
 };
 /** Gains above this fraction of the largest one count as similar. */
 const SIMILAR = 0.8;
@@ -50,7 +52,7 @@ export function judgeChange(plan: RerunPlan, unchanged: readonly Rerun[], attemp
   const isScreening = pairs.length < unchanged.length;
   const savesTime = plan.hasTarget
     ? isScreening || (after.nReached > 0 && Number(after.time) < Number(before.time))
-    : learning > -LEARNING.removal;
+    : learning > -HARMFUL;
   // Under a budget of time, faster steps also lower the loss.
   const isFaster = savesTime && (pace >= learning || (hasTimeBudget(plan) && pace >= FASTER));
   const list = isFaster ? 'faster' : 'learning';

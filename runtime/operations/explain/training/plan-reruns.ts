@@ -5,6 +5,7 @@ import type { TopologyLines } from '../../../api/point-details.ts';
 import type { TrainSpec } from '../../../api/run.ts';
 import { usesTorch } from '../../../api/torch.ts';
 import { CHANGED_PARTS, MIN_SEEDS, type ProposedChange, type RerunPlan } from '../../../api/training-explanation.ts';
+import type { Usage } from '../../../api/usage.ts';
 import { hasCondition, targetOf } from '../../../report/training-target.ts';
 import { prepareKind } from '../../prepare.ts';
 import { applyEdits, ownerAt } from './apply-edits.ts';
@@ -60,13 +61,26 @@ function oneWorker(catalog: Catalog, { workers, topology, stop }: TrainSpec): Pr
 
 /** Whether the changed kind is valid, and reads the changed argument. */
 function isUseful(catalog: Catalog, spec: TrainSpec, { edits }: ProposedChange): boolean {
-  const [{ path }] = edits;
+  const [{ path, value }] = edits;
   const owner = ownerAt(applyEdits(spec, edits), path);
   const bound = prepareKind(catalog, owner.category, owner);
   if (!bound.ok) return false;
-  const unused = bound.value.descriptor.unused?.(bound.value.values, { operation: 'train' }) ?? [];
-  // A neutral number can switch itself off, so this only applies to flags and words.
-  return typeof edits[0].value === 'number' || !unused.some(({ names }) => names.includes(path[path.length - 1]));
+  // Whether a number or a kind matters can depend on the network and the metrics, which this usage lacks.
+  if (typeof value === 'number' || typeof value === 'object') return true;
+  const usage = path[0] === 'workers' ? usageOfWorkers(catalog, spec) : {};
+  const unused = bound.value.descriptor.unused?.(bound.value.values, usage) ?? [];
+  return !unused.some(({ names }) => names.includes(path[path.length - 1]));
+}
+
+function usageOfWorkers(catalog: Catalog, spec: TrainSpec): Usage {
+  const problem = prepareKind(catalog, 'problem', spec.problem);
+  const optimizer = prepareKind(catalog, 'optimizer', spec.optimizer);
+  if (!problem.ok || !optimizer.ok) return {};
+  return {
+    problem: problem.value.descriptor.facts(problem.value.values),
+    // With `compresses`, fewer settings count as unused.
+    optimizer: { ...optimizer.value.descriptor.facts(optimizer.value.values), compresses: true },
+  };
 }
 
 /** Tells the `lr` of an inner optimizer from the `lr` of an outer one. */

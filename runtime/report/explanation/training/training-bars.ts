@@ -6,10 +6,9 @@ import {
   type TrainingExplanation,
   type TrainingOutcome,
 } from '../../../api/training-explanation.ts';
-import { formatNumber } from '../../../base/units/format.ts';
 import type { ChangeBar } from '../change-bars.ts';
 import { timeText } from '../words.ts';
-import { changeName, listed, shortfallText, stepsText } from './training-text.ts';
+import { changeName, formatLoss, listed, shortfallText, stepsText } from './training-text.ts';
 
 const TITLES: Readonly<Record<ChangeList, string>> = { faster: 'Faster steps', learning: 'Steps that learn more' };
 
@@ -55,12 +54,12 @@ function measure(
   const { steps, time, loss, nDiverged } = outcome;
   const shortfall = shortfallText(outcome, hasTarget);
   if (shortfall && nDiverged > 0) return { value: 0, valueText: shortfall, effect: '' };
-  const lossText = loss === null ? '' : `${metric} ${formatNumber(loss)}`;
+  const lossText = loss === null ? '' : `${metric} ${formatLoss(loss)}`;
   const missed = shortfall && `${shortfall}, ${lossText}`;
   const duration = time ? timeText(time) : '';
   if (quantity === 'steps') return { value: steps, valueText: stepsText(steps), effect: missed ?? duration };
   if (quantity === 'loss')
-    return { value: Math.abs(Number(loss)), valueText: formatNumber(Number(loss)), effect: duration };
+    return { value: Math.abs(Number(loss)), valueText: formatLoss(Number(loss)), effect: duration };
   const value = Number(time) / (quantity === 'time' ? 1 : steps);
   return { value, valueText: timeText(value), effect: missed ?? (hasTarget ? stepsText(steps) : lossText) };
 }
@@ -71,7 +70,7 @@ export function resultText(change: TrainingChange, explanation: TrainingExplanat
   const numbers = [
     time && timeText(time),
     (nReached > 0 || steps !== explanation.steps) && stepsText(steps),
-    loss !== null && nReached < runs.length && `${explanation.metric} ${formatNumber(loss)}`,
+    loss !== null && nReached < runs.length && `${explanation.metric} ${formatLoss(loss)}`,
   ];
   const facts = [shortfallText(change, explanation.hasTarget), ...(nDiverged > 0 ? [] : numbers)];
   return `${facts.filter(Boolean).join(', ')} (${runs.length === 1 ? `seed ${runs[0].seed}` : `${runs.length} seeds`})`;

@@ -15,6 +15,8 @@ export const listed = ({ changes }: TrainingExplanation, list: ChangeList | null
   changes.filter((change) => change.list === list);
 
 export const changeName = ({ label, subject }: TrainingChange): string => (subject ? `${label} (${subject})` : label);
+export const formatLoss = (loss: number): string =>
+  Math.abs(loss) < 1e6 ? formatNumber(loss) : loss.toExponential(3).replace('+', '');
 export const stepsText = (steps: number): string => `${formatNumber(steps)} ${steps === 1 ? 'step' : 'steps'}`;
 
 /** `3 of 4 seeds diverge`; `undefined` if all runs end as planned. */
@@ -34,7 +36,7 @@ export function outcomeText(explanation: TrainingExplanation): string {
   if (nDiverged > 0) return failure.trim();
   const length = `${stepsText(steps)}${time ? ` and ${timeText(time)}` : ''}`;
   if (hasTarget && !shortfall) return `It reaches the target after ${length}.`;
-  return `${failure}It ends after ${length}${loss === null ? '' : `, with ${metric} ${formatNumber(loss)}`}.`;
+  return `${failure}It ends after ${length}${loss === null ? '' : `, with ${metric} ${formatLoss(loss)}`}.`;
 }
 
 /** The first change of each list, or that the list is empty. */
@@ -72,7 +74,7 @@ function learningText(explanation: TrainingExplanation): string {
     return `${condition} it reaches the target after ${stepsText(steps)}${time ? ` and ${timeText(time)}` : ''}.`;
   if (nReached > 0) return `${condition} it reaches the target with ${nReached} of ${runs.length} seeds.`;
   const cost = time && timeText(time) !== timeText(explanation.time ?? 0) ? ` after ${timeText(time)}` : '';
-  return `${condition} it ends${cost} with ${explanation.metric} ${formatNumber(Number(loss))}.`;
+  return `${condition} it ends${cost} with ${explanation.metric} ${formatLoss(Number(loss))}.`;
 }
 
 export function trainingText(explanation: TrainingExplanation): string {
