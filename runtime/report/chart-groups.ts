@@ -7,8 +7,10 @@ import type { Expr } from '../api/expr.ts';
 import type { Chart, Column, Figure } from '../api/plan.ts';
 import type { Cell, ChartSeries } from '../api/report.ts';
 import { printAxisValue } from '../base/expr/axis-values.ts';
+import { figuresIn } from '../base/expr/chart-figures.ts';
 import { normalForm } from '../base/expr/normal-form.ts';
 import { shownUnit } from '../base/units/format.ts';
+import { MOST_COLOURS } from '../charts/drawing/series-looks.ts';
 import { freeAxes } from './free-axes.ts';
 import { ownAxesOfRows } from './looks/variations.ts';
 import { axisValueAt, type Results } from './results.ts';
@@ -51,7 +53,8 @@ export function groupsOf(
   const { grid } = results;
   const { series, otherAxes } = distinguishingAxes(chart, figures, results, columns, moves);
   const place = chart.args[PLACE];
-  const groups = groupsBy(results, series, otherAxes);
+  const isCloud = chart.kind === 'scatter' && moves && series.length === 0 && otherAxes.length === 0;
+  const groups = groupsBy(results, series, isCloud ? anonymousAxes(chart, figures, results) : otherAxes);
   // A scatter plot can show several points at one position, and the values of an axis differ.
   if (
     !moves ||
@@ -71,6 +74,29 @@ export function groupsOf(
       grid.axes.filter((axis) => more.has(axis)),
     );
   }
+}
+
+/** If both coordinates of a scatter chart are results, only colours can tell which method or network a mark is. */
+function anonymousAxes(
+  { args }: Chart,
+  figures: readonly Figure[],
+  { grid, columns, facet, quantities }: Results,
+): readonly Axis[] {
+  if (figuresIn(args[PLACE]).some(({ expr }) => quantities.runsRead(quantities.resolve(expr)) === 'none')) return [];
+  const read = figures.flatMap(({ expr }) => [...freeAxes(expr, grid, columns)]);
+  const named = grid.axes.filter(
+    ({ name }) =>
+      read.includes(name) &&
+      name !== facet?.axis &&
+      grid.valuesOf(name).length > 1 &&
+      typeof grid.valueAt(0, name) !== 'number',
+  );
+  return countCombinations(
+    grid,
+    named.map(({ name }) => name),
+  ) <= MOST_COLOURS
+    ? named
+    : [];
 }
 
 const isAxis = (expr: Expr, { axes }: Results['grid']): boolean =>

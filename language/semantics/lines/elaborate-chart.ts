@@ -187,7 +187,7 @@ const KEPT: Readonly<Record<Kept, KeptDoc>> = {
   },
 };
 
-const FROM_STORED_CURVES = "without a trace, this chart has at most 100 samples, and only of the problem's metrics";
+const FROM_STORED_CURVES = 'without a trace, this chart has at most 100 samples, and some metrics have no curve';
 
 /** Whether `measure` lines keep all data that the figures and the chart kind need. */
 function keepsWhatIsRead(

@@ -26,7 +26,7 @@ import { cutAxis } from '../drawing/timeline-rows.ts';
 import { networksView } from '../network/networks-vega-lite.ts';
 import { type SummaryTable, summaryTable } from '../tables/summary-table.ts';
 import { columnWidths } from './summary-shapes.ts';
-import { lookChannels } from './vega-lite-looks.ts';
+import { labelsOfPlaces, lookChannels, OWN_LEGENDS } from './vega-lite-looks.ts';
 import { colourEncoding, positionEncoding, quantity, titleOf } from './vega-lite-scales.ts';
 
 export const SCHEMA = 'https://vega.github.io/schema/vega-lite/v6.json';
@@ -41,7 +41,7 @@ const FACET_SIZE = { width: 280, height: 200 } as const;
 export function vegaLite(charts: readonly ChartModel[], title: string): Specification {
   const views = charts.map(viewOf);
   if (views.length === 1) return { $schema: SCHEMA, ...views[0] };
-  return { $schema: SCHEMA, ...(title && { title }), vconcat: views };
+  return { $schema: SCHEMA, ...(title && { title }), vconcat: views, resolve: OWN_LEGENDS };
 }
 
 /**
@@ -53,7 +53,13 @@ export function vegaLiteReport(reports: readonly ExperimentReport[]): Specificat
   const views = drawn.length > 0 ? drawn : reports.map(firstFigure);
   const datasets = Object.fromEntries(reports.map(({ experiment, rows }) => [experiment, rows]));
   if (views.length === 1) return { $schema: SCHEMA, ...views[0], datasets };
-  return { $schema: SCHEMA, ...(reports.length === 1 && { title: reports[0].title }), vconcat: views, datasets };
+  return {
+    $schema: SCHEMA,
+    ...(reports.length === 1 && { title: reports[0].title }),
+    vconcat: views,
+    resolve: OWN_LEGENDS,
+    datasets,
+  };
 }
 
 function firstFigure({ experiment, axes, metrics }: ExperimentReport): Specification {
@@ -168,7 +174,9 @@ function seriesView(chart: SeriesChartModel): Specification {
   const isNamed = isGrouped || points.some((point) => typeof point.x === 'string');
   const { channel, fieldsOf, tooltip } = positionEncoding(chart);
   const hasGaps = points.some((point) => isOmitted(point.y, y));
-  const along = isNamed ? place('x', x, hasGaps ? drawnAxes(chart).groups : undefined) : channel('x');
+  const along = isNamed
+    ? { ...place('x', x, hasGaps ? drawnAxes(chart).groups : undefined), ...labelsOfPlaces(chart) }
+    : channel('x');
   // Stacked bars begin at 0, so a logarithmic scale would draw none of them.
   const up = { ...channel('y'), ...(isGrouped && y.scale === 'log' && { stack: null }) };
   const bySegment = points.some(({ followsGap }) => followsGap) && { detail: { field: 'segment' } };

@@ -32,7 +32,7 @@ export const scatter = defineChart({
   summary: 'A mark per particle of a run, or per point of the experiment, optionally over the contours of a density.',
   doc: `With \`measure particles\`, a run records its final iterates, and \`particle\` is the list of coordinates of each: \`x: particle[0], y:
 particle[1]\` shows all of them. If points run with several seeds, the first one is shown. Without \`measure particles\`, each point of the
-grid is one point of the chart, at the means of its runs.
+grid is one point of the chart, at the means of its runs. If x is a result and there is no \`series\`, up to 12 methods or networks get their own colours.
 
 **Contours** With \`measure field\`, a run records the density or the loss of its problem in the plane, and \`over: contour\` draws it
 behind the points. Both axes then have the same scale.`,

@@ -27,6 +27,7 @@ const CHARTS = [
   'line(x: step, y: distance, series: m)',
   'line(x: bytesSent, y: [loss, distance])',
   'bar(x: m, y: wallClock)',
+  'scatter(x: wallClock, y: loss)',
 ];
 
 const studyOf = (rows: readonly string[], pace = 1, gradient = '10 MB'): readonly string[] => [
@@ -92,7 +93,9 @@ describe('a candidate', () => {
           const { colour } = fileColour(ink);
           assertSame(`colour of ${candidate}`, colour);
           assertSame(`owner of ${colour}`, candidate);
-          if (marker) assertSame(`marker of ${candidate}`, marker.shape);
+          // In a comparison, the markers of a scatter chart show the runs.
+          if (marker && !(chart.kind === 'scatter' && series.name.startsWith('run')))
+            assertSame(`marker of ${candidate}`, marker.shape);
           if (series.role) continue;
           const label = String(seriesLegend(chart).find(({ name }) => name === series.name)?.label);
           assert.equal(label.replace(/(, loss|, distance)?( \(.*run.*\))?$/, ''), candidate);

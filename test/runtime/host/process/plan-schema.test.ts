@@ -55,7 +55,8 @@ describe('a plan that is sent to another process', () => {
   for (const { name: kind, params } of builtinCatalog.kinds.filter(({ category }) => category === 'chart')) {
     it(`keeps every form of every argument of chart ${kind}`, () => {
       const lines = Object.entries(params).flatMap(([name, param]) => {
-        const required = CHARTS[kind].split(', ').filter((argument) => !argument.startsWith(`${name}:`));
+        const usual = name === 'draw' ? 'x: steps, y: loss' : CHARTS[kind];
+        const required = usual.split(', ').filter((argument) => !argument.startsWith(`${name}:`));
         return formsOf(name, param).map(
           (form) => `chart ${kind}(${[...required, BESIDE[name], `${name}: ${form}`].filter(Boolean).join(', ')})`,
         );
