@@ -105,7 +105,7 @@ describe('an ordinary table', () => {
       const values = { data, batch: 0, split: 'shared', regularization: 0 };
       const problem = softmaxRegression.build(values as never, { nWorkers: 1 } as never);
       const weights = Float64Array.from({ length: problem.dimension }, (_, i) => Math.sin(i));
-      return Number(problem.measure(weights).loss);
+      return Number(problem.local?.measure(weights, 0).loss);
     }
     const number = fc.constantFrom('', 'NA', '-', '0', '1', '2.5');
     const row = fc.tuple(fc.constantFrom('m', 'none', ''), number, number, fc.constantFrom('+', '-', 'Average', ''));
