@@ -44,7 +44,7 @@ function assertFinal({ series, caption = '' }: SeriesChartModel, lengths: readon
 
 describe('a line over progress', () => {
   it('draws a curve per method, up to the last step', async () => {
-    for (const x of ['wallClock', 'wallClock / 1 h', 'hours', 'inHours(elapsedTime)', 'steps']) {
+    for (const x of ['wallClock', 'wallClock / 1 h', 'hours', 'inHours(elapsedTime)', 'steps', 'flowTime']) {
       const own = ['fn inHours(t: time) = t / 1 h', 'let hours = wallClock / 1 h', `chart line(x: ${x}, y: loss)`];
       assertCurves(await chartOf(...METHODS, ...own), [lossAfter(10), lossAfter(10)]);
     }
