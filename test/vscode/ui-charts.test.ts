@@ -8,7 +8,7 @@ import * as path from 'node:path';
 import type { FrameLocator, Page } from 'playwright-core';
 import { comesUp, type Workbench } from './harness/drive-workbench.ts';
 import { beginScenario } from './harness/scenario.ts';
-import { storedState } from './harness/stored-state.ts';
+import { untilStored } from './harness/stored-state.ts';
 import { until } from './harness/until.ts';
 
 const FILE = 'kinds.syncline';
@@ -106,16 +106,7 @@ describe('charts in the user interface', () => {
 
   it('is restored after a reload, with its date, and can run again', async () => {
     await panel.getByRole('checkbox', { name: /metrics of each seed/ }).check();
-    // The workbench saves the positions of its editors when the window loses the focus, which does not happen in a
-    // test.
-    await page.evaluate(() => {
-      document.hasFocus = () => false;
-      window.dispatchEvent(new Event('blur'));
-    });
-    await until('the panel has been written down', async () => {
-      // An older state, from before the table showed all seeds, may already be stored.
-      return /showsAll[\\"]+:true/.test(await storedState(page));
-    });
+    await untilStored(page, /showsAll[\\"]+:true/);
     await page.reload();
     const mark = panel.locator('.tag', { hasText: 'from an earlier session' });
     await mark.waitFor();

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { type EditorHost, HOSTS, itIn } from './harness/panel-hosts.ts';
-import { storedState } from './harness/stored-state.ts';
+import { untilStored } from './harness/stored-state.ts';
 import { until } from './harness/until.ts';
 import { checkViews, closePoint, press, tableOf } from './harness/use-controls.ts';
 
@@ -102,9 +102,7 @@ for (const [where, start] of HOSTS) {
 
     itIn(where, 0)('opens an unfinished point in sight, with its measures, also after a reload', async () => {
       if (where === 'panel') {
-        await until('the workbench has stored the panel', async () =>
-          (await storedState(host.page)).includes('long results'),
-        );
+        await untilStored(host.page, /long results/);
         await host.page.reload();
       }
       await runs('stopped').waitFor();

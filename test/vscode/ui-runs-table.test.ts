@@ -8,7 +8,7 @@ import type { Frame, Page } from 'playwright-core';
 import { openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { TAKES_SHOTS, type Workbench } from './harness/drive-workbench.ts';
 import { beginScenario } from './harness/scenario.ts';
-import { storedState } from './harness/stored-state.ts';
+import { untilStored } from './harness/stored-state.ts';
 import { until } from './harness/until.ts';
 import { createWorkspace } from './harness/workspace.ts';
 
@@ -118,18 +118,7 @@ describe('the table of runs', () => {
 
   /** `saved` match the state of the workbench once that has been stored. */
   async function reload(...saved: RegExp[]): Promise<void> {
-    await until('the workbench has stored its state', async (nTries) => {
-      // It does so whenever the window loses the focus.
-      await page.evaluate(
-        (hasFocus) => {
-          document.hasFocus = () => hasFocus;
-          window.dispatchEvent(new Event(hasFocus ? 'focus' : 'blur'));
-        },
-        nTries % 4 > 1,
-      );
-      const state = await storedState(page);
-      return saved.every((pattern) => pattern.test(state));
-    });
+    await untilStored(page, ...saved);
     await page.reload();
     await findTable();
   }
