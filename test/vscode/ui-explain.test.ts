@@ -60,7 +60,7 @@ describe('explanations in the user interface', () => {
     const { panel } = fabricPanels(page, workbench, workspace.folder);
     writeFileSync(path.join(workspace.folder, 'methods.syncline'), METHODS);
     await workbench.openFile('methods.syncline');
-    await workbench.putCursorBehind('train');
+    await workbench.putCursorBehind('train', { line: 'softmaxRegression' });
     await page.keyboard.press('F5');
     await panel.locator('.badge[data-state=done]').waitFor();
     await panel.locator('.figures tbody button').nth(2).click();
