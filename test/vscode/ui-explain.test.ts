@@ -48,6 +48,9 @@ describe('explanations in a plain page', () => {
     assert.equal(await panel.locator('.changes li:visible').count(), 4);
     await panel.getByText('Details and other changes').first().click();
     await panel.getByText('lower bound, unchanged').first().waitFor();
+    await panel.getByRole('button', { name: 'top[0] ↔ top[1]' }).first().click();
+    await panel.locator('.point-networks canvas').waitFor();
+    await shoot('explain-unfolded');
   });
 });
 

@@ -7,6 +7,8 @@ import { networksInWords } from '../../../runtime/charts/network/networks-in-wor
 import { byteUnitOf, cableFacts, limitingCables, shortName } from '../../../runtime/report/explanation/words.ts';
 import { createShapesCanvas } from '../charts/shapes-canvas.ts';
 import { element } from '../element.ts';
+import { keepUnits } from '../keep-units.ts';
+import { folded } from './explanation-parts.ts';
 import { explanationOf, type OpenedPoint } from './opened-point.ts';
 
 /** Further cables are in a list. */
@@ -40,11 +42,14 @@ export function createPointNetworks(onReveal: (point: OpenedPoint, source: Sourc
   const lists = element('div');
   const facts = element('p', { class: 'detail', role: 'status' });
   const root = element('div', { class: 'point-networks' });
+  const fold = folded('Drawing of the network', drawing.element);
+  fold.addEventListener('toggle', () => drawing.redraw());
 
   function select(point: OpenedPoint, cable: Cable): void {
     const plot = plots.get(point);
     marked = plot && { plot, vertices: cable.vertices };
-    facts.textContent = `${plainName(cable)}: ${cableFacts(cable, byteUnit)}`;
+    facts.textContent = keepUnits(`${plainName(cable)}: ${cableFacts(cable, byteUnit)}`);
+    fold.open = true;
     drawing.redraw();
     root.scrollIntoView({ block: 'nearest' });
     if (cable.source) onReveal(point, cable.source);
@@ -64,10 +69,11 @@ export function createPointNetworks(onReveal: (point: OpenedPoint, source: Sourc
         const values = network?.values?.map((share) => (isPair ? share * explanation.time : share));
         if (network) plots.set(point, { ...network, title: point.name, values });
       }
+      fold.open = !isPair;
       marked = undefined;
       facts.textContent = '';
       lists.replaceChildren(...points.flatMap((point) => cableList(point, (cable) => select(point, cable)) ?? []));
-      root.replaceChildren(lists, facts, ...(plots.size > 0 ? [drawing.element] : []));
+      root.replaceChildren(lists, facts, ...(plots.size > 0 ? [fold] : []));
       drawing.canvas.setAttribute('aria-label', `Drawing of networks. ${networksInWords(model()).join('. ')}.`);
       drawing.redraw();
     },

@@ -1,6 +1,7 @@
 /** The timelines of opened points on one time axis, with their limiting links first. */
 import type { Cable } from '../../../runtime/api/explanation.ts';
 import { linkName } from '../../../runtime/api/point-details.ts';
+import { limitingCables } from '../../../runtime/report/explanation/words.ts';
 import { element } from '../element.ts';
 import { createTimelineChart, type TimelineChart } from '../timeline/timeline-chart.ts';
 import { explanationOf, type OpenedPoint } from './opened-point.ts';
@@ -21,7 +22,10 @@ export function createPointTimelines(onSelect: (point: OpenedPoint, cable: Cable
   const charts = new Map<OpenedPoint, TimelineChart>();
 
   function highlight(): void {
-    for (const [point, chart] of charts) chart.highlight(explanationOf(point)?.limitingLinks ?? []);
+    for (const [point, chart] of charts) {
+      const explanation = explanationOf(point);
+      chart.highlight(explanation && limitingCables(explanation).length > 0 ? explanation.limitingLinks : []);
+    }
   }
 
   function partOf(point: OpenedPoint, points: readonly OpenedPoint[]): HTMLElement {

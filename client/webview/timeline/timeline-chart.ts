@@ -135,7 +135,7 @@ export function createTimelineChart(timeline: Timeline, extras?: TimelineExtras,
     key.replaceChildren(...legendOf(timeline), ...(timeline.bands ?? []).map(legendOfBand));
     if (!links) return;
     const hints = [
-      '% and bar area: utilization',
+      '% and bar area: payload utilization',
       limiting.length > 0 && 'bold: limiting',
       extent().nSeen < rows.length && `scroll for all ${rows.length} lines`,
     ];

@@ -148,7 +148,7 @@ function appliedToBoth(change: TrainingChange, slow: NamedTraining, fast: NamedT
   const gap = timeOf(slow) - timeOf(fast);
   if (gap <= 0) return undefined;
   const removed = 1 - (timeOf(change) - timeOf(other)) / gap;
-  const times = `\`${slow.name}\` takes ${timeText(timeOf(change))} and \`${fast.name}\` ${timeText(timeOf(other))}`;
+  const times = `${timeText(timeOf(change))} against ${timeText(timeOf(other))}`;
   const seed =
     seeds.length === 1 && timeText(timeOf(change)) !== timeText(Number(change.time)) ? ` (seed ${seeds[0]})` : '';
   const effect = removed > 1.01 ? 'The order reverses' : removed > 0.99 ? 'The gap closes' : 'Most of the gap closes';
