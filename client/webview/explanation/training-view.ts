@@ -34,7 +34,7 @@ export function createTrainingView(host: CollectiveHost): TrainingView {
   const toggle = element('button', { type: 'button', class: 'action' });
   const status = element('span', { class: 'detail', role: 'status' });
   const bar = element('progress', { 'aria-label': 'Runs', max: MAX_RERUNS });
-  const controls = element('div', { class: 'explaining rerunning' }, toggle, status, bar);
+  const controls = element('div', { class: 'rerunning' }, toggle, status, bar);
   const cards = element('div', { class: 'explanations' });
   toggle.addEventListener('click', () => {
     if (state === 'running') return requests.cancel();

@@ -171,7 +171,7 @@ export async function checkPoint(host: PanelHost, after: string, column: string)
   if (await question.isVisible()) await point.getByRole('button', { name: 'Start the replay' }).click();
   await point.locator(PLOTS).first().waitFor();
   await point.locator('.explaining').waitFor({ state: 'hidden' });
-  const place = (await point.locator('h2').first().textContent()) ?? '';
+  const place = (await point.locator('h2').first().textContent())?.replaceAll('\u00a0', ' ') ?? '';
   if (await point.getByText('Unfinished:').count()) {
     await checkViews(host, after);
     return place;

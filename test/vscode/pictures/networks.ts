@@ -40,6 +40,7 @@ export const NETWORKS: readonly Picture[] = [
       await panel.locator('.figures tbody button').first().click();
       await panel.getByLabel('Compare with').selectOption('ring');
       await panel.locator('.comparison').waitFor();
+      await panel.getByText('Drawing of the network').click();
       await panel.locator('.point').evaluate((point) => point.scrollIntoView());
       await capture(panel.locator('.point'), file, { downTo: panel.locator('.point-networks') });
     },
