@@ -61,7 +61,7 @@ function byCandidate(own: readonly Joined[], runs: readonly ComparedRun[]): Styl
     const { label, colourName = '', pattern, bars } = series.look as SeriesLook;
     const owner = isShared ? EACH_RUN : runs[run].name;
     const look: SeriesLook = {
-      label: bars ? owner : `${label} (${owner})`,
+      label: bars && !series.quantity ? owner : `${label} (${owner})`,
       colour: colourOf(colourName),
       pattern: run * nOwnPatterns + (nOwnPatterns > 1 ? pattern : 0),
       ...(bars ? { bars: bars.map((bar) => ({ ...bar, colour: colourOf(bar.colourName) })) } : { colourName }),

@@ -11,6 +11,7 @@ import { OPTIONAL_SETTINGS, type OptionalSettings } from '../api/settings.ts';
 import { asNumber, describeValue, EvaluationError, evaluate, isKindValue, type Scope } from '../base/expr/evaluate.ts';
 import type { PointScope } from '../base/expr/point-scope.ts';
 import { namesIn } from '../base/expr/walk.ts';
+import { hasLineOverBytesSent } from '../report/curves/bytes-sent.ts';
 import { bindCondition, type NamesOfPoint } from './bind-condition.ts';
 import type { SpecContent } from './content-id.ts';
 
@@ -165,7 +166,12 @@ function asKind(expr: Expr, category: KindValue['category'], scope: Scope): Kind
 }
 
 /** A training counts the bytes on its links while it runs, if a metric or a chart needs them. */
-function optionalMetricsOf({ optionalMetrics, metrics, network }: Experiment): readonly string[] | undefined {
+function optionalMetricsOf(experiment: Experiment): readonly string[] | undefined {
+  const { optionalMetrics, metrics, network } = experiment;
   const needsBytes = network === 'traffic' || linkMetricsIn(metrics).some(({ fn }) => fn === LINK_BYTES);
-  return needsBytes ? [...(optionalMetrics ?? []), LINK_BYTES] : optionalMetrics;
+  const added = [
+    ...(needsBytes ? [LINK_BYTES] : []),
+    ...(hasLineOverBytesSent(experiment) ? ['communicationRounds'] : []),
+  ];
+  return added.length > 0 ? [...new Set([...(optionalMetrics ?? []), ...added])] : optionalMetrics;
 }

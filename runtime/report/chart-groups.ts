@@ -164,7 +164,7 @@ export function axesAt(
 export function distinguishingAxes(
   chart: Chart,
   figures: readonly Figure[],
-  { grid, facet, axesAlong }: Pick<Results, 'grid' | 'facet' | 'axesAlong'>,
+  { grid, facet, axesAlong, separateAxes = [] }: Pick<Results, 'grid' | 'facet' | 'axesAlong' | 'separateAxes'>,
   columns: readonly Column[],
   moves: boolean,
 ): TellingAxes {
@@ -187,7 +187,7 @@ export function distinguishingAxes(
   const told = new Set(
     [...bySeries, ...placed, ...(facet ? [facet.axis] : [])].flatMap((axis) => [axis, ...along(axis)]),
   );
-  const otherAxes = grid.axes.filter(({ name }) => read.has(name) && !told.has(name));
+  const otherAxes = grid.axes.filter(({ name }) => separateAxes.includes(name) || (read.has(name) && !told.has(name)));
   if (chart.kind === 'bar' && placed.length === 1 && series.length === 0) {
     // Variations of a baseline form no grid, so each gets a series of its own.
     const line = grid.companions(placed[0]).filter((name) => grid.valuesOf(name).length > 1);

@@ -23,6 +23,7 @@ import { withBandLimits } from './band-limits.ts';
 import { chartData, infoOf } from './chart-data.ts';
 import { facetsOver } from './chart-facets.ts';
 import { noteOnBisection } from './chart-networks.ts';
+import { NOTE_ON_LATE_SAMPLES } from './curves/bytes-sent.ts';
 import type { CurveFacts } from './curves/curve-samples.ts';
 import { withCurveSummaries } from './curves/curve-summaries.ts';
 import { noteOnCallsWithoutCurve } from './curves/curves-of-calls.ts';
@@ -43,7 +44,7 @@ import { withUnreached } from './unreached-marks.ts';
 export function createChart(written: Chart, place: number, results: Results, experiment: Experiment): ChartModel {
   const kind = builtInKind(written);
   if (!kind) return fromOutside(written, results.charts.get(place));
-  const { chart, lacking } = decideDrawing(written, experiment, results);
+  const { chart, lacking, separateAxes } = decideDrawing(written, experiment, results);
   const draw = isLineOfTraining(chart, experiment) ? requestedDrawing(chart) : undefined;
   const pointsRead = new Set<number>();
   const { value } = chart.args;
@@ -64,7 +65,13 @@ export function createChart(written: Chart, place: number, results: Results, exp
     });
     return joinQuantities(parts);
   };
-  const build = (own: Chart): ChartModel => modelOf(withoutBestCost(own, experiment, results), kind, results, dataOf);
+  const build = (own: Chart): ChartModel =>
+    modelOf(
+      withoutBestCost(own, experiment, results),
+      kind,
+      separateAxes ? { ...results, separateAxes } : results,
+      dataOf,
+    );
   const model =
     siblings.length > 0
       ? joinTables(
@@ -83,7 +90,8 @@ export function createChart(written: Chart, place: number, results: Results, exp
   const ofRuns = model.incomplete ?? incompleteRuns(pointsRead, results, model)?.incomplete;
   const ofBounds = noteOnBisection(chart, results, experiment);
   const ofSamples = [...curves.values()].some(({ isRough }) => isRough) && NOTE_ON_ROUGH_LINE;
-  const incomplete = [ofRuns, ofBounds, ofSamples, noteOnCallsWithoutCurve(chart, results, experiment)]
+  const ofBytes = [...curves.values()].some(({ isLate }) => isLate) && NOTE_ON_LATE_SAMPLES;
+  const incomplete = [ofRuns, ofBounds, ofSamples, ofBytes, noteOnCallsWithoutCurve(chart, results, experiment)]
     .filter(Boolean)
     .join(' ');
   const caption =

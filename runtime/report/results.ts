@@ -70,6 +70,8 @@ export interface Results {
   readonly facet?: { readonly axis: string; readonly value: AxisValue; has(point: number): boolean };
   /** Explains a missing value in a sentence that names the point. Returns the message of an error unchanged. */
   explain(missing: Missing | string): string;
+  /** The axes whose values no line may join. */
+  readonly separateAxes?: readonly string[];
   /** For default charts: the axes that may change together with an x axis within one series. */
   readonly axesAlong?: (axis: string) => readonly string[];
 }

@@ -22,7 +22,13 @@ const LINE_SYMBOLS = { symbolType: 'stroke', symbolSize: 600, symbolStrokeWidth:
 
 /** Charts below each other would otherwise share one scale, whatever their series are. */
 export const OWN_LEGENDS = {
-  scale: { color: 'independent', fill: 'independent', shape: 'independent', strokeDash: 'independent' },
+  scale: {
+    color: 'independent',
+    fill: 'independent',
+    opacity: 'independent',
+    shape: 'independent',
+    strokeDash: 'independent',
+  },
 } as const;
 
 /** A Vega expression that maps a field of the datum. JSON strings are valid string literals there. */
@@ -68,12 +74,18 @@ export function lookChannels(chart: SeriesChartModel): { color: Specification; o
 }
 
 function coloursOfBars({ series }: SeriesChartModel): Specification {
-  const [first, ...others] = series.filter(({ role }) => !role);
-  const bars = others.length === 0 && first?.look?.bars;
-  if (!bars) return {};
+  const own = series.filter(({ role }) => !role);
+  const bars = [...new Map(own.flatMap(({ look }) => look?.bars ?? []).map((bar) => [bar.x, bar])).values()];
+  if (bars.length === 0) return {};
   const scale = {
     domain: bars.map(({ x }) => x),
     range: bars.map(({ colour }) => fileColour({ series: colour }).colour),
   };
-  return { color: undefined, fill: { field: 'x', type: 'nominal', scale, legend: null } };
+  // Vega-Lite has no hatching.
+  const shades = { domain: own.map(({ name }) => name), range: own.map((_, i) => 1 - i / own.length) };
+  return {
+    color: undefined,
+    fill: { field: 'x', type: 'nominal', scale, legend: null },
+    ...(own.length > 1 && { opacity: { field: 'series', type: 'ordinal', title: null, scale: shades } }),
+  };
 }

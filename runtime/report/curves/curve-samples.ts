@@ -13,6 +13,7 @@ import { isNonlinear } from '../rough-values.ts';
 import { type CurveGrid, curveGrid, endOf } from '../statistics/curve-grid.ts';
 import { curveOf, type PlacedCurve, type Samples, STORED_PRECISION, valueOnCurve } from '../statistics/curves.ts';
 import { createEstimator } from '../statistics/estimates.ts';
+import { hasLateSamples } from './bytes-sent.ts';
 import { createCurveReader } from './curve-reader.ts';
 
 /** One seed at all its stored steps. */
@@ -24,6 +25,8 @@ export interface SeedCurve extends PlacedCurve {
 export interface CurveFacts extends Pick<CurveGrid, 'extendedFrom' | 'hiddenUntil'> {
   /** Whether a drawn value is interpolated between samples that differ much. */
   readonly isRough?: boolean;
+  /** See `hasLateSamples`. */
+  readonly isLate?: boolean;
   /** With the values at the end of each run. A line that compares runs of different lengths has its last point. */
   last(): Sample;
   /** The values of y; empty if x is no axis of progress. */
@@ -90,6 +93,7 @@ export function curveSamples(
   const facts: CurveFacts = {
     ...(isOnAxis && { extendedFrom: grid.extendedFrom, hiddenUntil: grid.hiddenUntil }),
     isRough,
+    isLate: reader.isOverBytesSent && runs.some(hasLateSamples),
     last: () =>
       (endsApart(seeds, others) && samples.findLast(({ values }) => typeof values.y === 'number')) ||
       sampleAt(point, withoutX, results, createEstimator(results, { metricOf: atEnd })),

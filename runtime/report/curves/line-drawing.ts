@@ -9,7 +9,7 @@ import { mapParts, namesIn, namesRead } from '../../base/expr/walk.ts';
 import { extent } from '../../base/numbers/extent.ts';
 import { equalWithinRounding } from '../../base/numbers/rounding.ts';
 import { facetsOver } from '../chart-facets.ts';
-import { groupsOf } from '../chart-groups.ts';
+import { type Group, groupsOf } from '../chart-groups.ts';
 import { isOverSteps } from '../chart-samples.ts';
 import { differInAmounts } from '../default-charts/coupled-axes.ts';
 import { STEP } from '../point-samples.ts';
@@ -27,6 +27,8 @@ export interface DecidedChart {
   readonly chart: Chart;
   /** The metric whose missing curve has left only final values. */
   readonly lacking?: string;
+  /** In that case: the axes of the methods, which get a series each. */
+  readonly separateAxes?: readonly string[];
 }
 
 export function decideDrawing(chart: Chart, experiment: Experiment, results: Results): DecidedChart {
@@ -43,7 +45,12 @@ export function decideDrawing(chart: Chart, experiment: Experiment, results: Res
   }
   const ofCurves = drawnAs('curves');
   const { lacking, changes } = storedCurvesOf(ofCurves, experiment, results);
-  return changes && !lacking ? { chart: ofCurves } : { chart: drawnAs('final'), lacking };
+  if (!lacking) return { chart: changes ? ofCurves : drawnAs('final') };
+  return {
+    chart: drawnAs('final'),
+    lacking,
+    separateAxes: joinedMethods(finalLines(chart, results), experiment, results),
+  };
 }
 
 /** A run is at `step` while it goes on, and has taken `steps` at its end. */
@@ -76,27 +83,41 @@ function storedCurvesOf({ args }: Chart, experiment: Experiment, results: Result
 const namesOf = ({ expr }: Figure, { quantities }: Results): readonly string[] =>
   [...namesIn(quantities.resolve(expr))].map(withoutRaw);
 
+/** The points of each line, if the chart draws final values. */
+function finalLines(chart: Chart, results: Results): readonly Group[] {
+  const { facet, y } = chart.args;
+  const plots = facet?.is === 'axis' ? facetsOver(facet.name, results).map((plot) => plot.results) : [results];
+  return plots.flatMap((plot) => groupsOf(chart, figuresIn(y), plot, results.columns, true));
+}
+
+const valuesAt = (points: readonly number[], axis: string, { grid }: Results) =>
+  points.map((point) => grid.valueAt(point, axis) ?? '');
+
+function axesIn(exprs: readonly Expr[], { grid, columns }: Results): readonly string[] {
+  const read = namesRead(exprs, columns);
+  return grid.axes.map(({ name }) => name).filter((name) => read.has(name));
+}
+
+/** The axes in which a line differs by more than numbers. An axis that the operation does not read is only a label. */
+const joinedMethods = (lines: readonly Group[], { run }: Experiment, results: Results): readonly string[] =>
+  axesIn(expressionsOf(run), results).filter((axis) =>
+    lines.some(({ points }) => !differInAmounts(valuesAt(points, axis, results))),
+  );
+
 /** Whether the final values form lines: none joins different methods, and some line extends along x. */
 function joinsSweep(chart: Chart, experiment: Experiment, results: Results): boolean {
-  const { grid, columns } = results;
-  const { facet, y } = chart.args;
+  const lines = finalLines(chart, results);
+  if (joinedMethods(lines, experiment, results).length > 0) return false;
   const [x] = figuresIn(chart.args.x);
-  const plots = facet?.is === 'axis' ? facetsOver(facet.name, results).map((plot) => plot.results) : [results];
-  const lines = plots.flatMap((plot) => groupsOf(chart, figuresIn(y), plot, columns, true));
-  const valuesAt = (points: readonly number[], axis: string) => points.map((point) => grid.valueAt(point, axis) ?? '');
-  const axesIn = (exprs: readonly Expr[]): readonly string[] => {
-    const read = namesRead(exprs, columns);
-    return grid.axes.map(({ name }) => name).filter((name) => read.has(name));
-  };
-  // An axis that the operation does not read is only a label.
-  const settings = axesIn(expressionsOf(experiment.run));
-  if (lines.some(({ points }) => settings.some((axis) => !differInAmounts(valuesAt(points, axis))))) return false;
-
   const budget = budgetOn(namesOf(x, results), experiment);
   const { centreOf } = createEstimator(results);
   return lines.some(({ points }) => {
     // Under a common budget, runs end at the same x, apart from the rest of a step.
-    if (budget && axesIn([budget, x.expr]).every((axis) => new Set(valuesAt(points, axis)).size === 1)) return false;
+    if (
+      budget &&
+      axesIn([budget, x.expr], results).every((axis) => new Set(valuesAt(points, axis, results)).size === 1)
+    )
+      return false;
     const finished = points.filter((point) => results.isComplete(point));
     const positions = finished.map((point) => centreOf(x.expr, point).value).filter((at) => typeof at === 'number');
     if (positions.length < 2) return points.length > 1 && finished.length < points.length;

@@ -19,16 +19,19 @@ export function withLooks<M extends ChartModel>(
   experiment: Experiment,
   results?: Results,
 ): readonly M[] {
-  let known: Candidates | undefined;
+  let candidates: Candidates | undefined;
   return charts.map((chart) => {
     if (chart.kind === 'heatmap' || chart.isStacked) return chart;
     const isNamed = chart.series.some(({ axes, quantity }) => axes ?? quantity);
     const hasColouredBars = chart.kind === 'bar' && hasSeveralCharts(experiment);
     if (!isNamed && !hasColouredBars) return chart;
-    known ??= candidatesOf(experiment, results);
-    const candidates = known;
+    candidates ??= candidatesOf(experiment, results);
     const own = chart.series.filter(({ role }) => !role);
-    const looks = isNamed ? looksOf(own, candidates, experiment) : own.map((one) => lookOfBars(one, chart, candidates));
+    const bars = hasColouredBars && own.every(({ axes }) => !axes) && barsOfCandidates(chart, candidates);
+    if (!isNamed && !bars) return chart;
+    const looks: readonly SeriesLook[] = bars
+      ? own.map(({ name }, pattern) => ({ label: name, colour: pattern, pattern, bars }))
+      : looksOf(own, candidates, experiment);
     const lookOf = new Map(own.map((one, i) => [one, looks[i]]));
     return { ...chart, series: chart.series.map((one) => (lookOf.get(one) ? { ...one, look: lookOf.get(one) } : one)) };
   });
@@ -112,16 +115,15 @@ function arranged(parts: readonly Parts[], nMain: number): SeriesLook[] {
 const numbered = (keys: readonly string[]): ReadonlyMap<string, number> =>
   new Map([...new Set(keys)].map((key, i) => [key, i]));
 
-/** A single series whose bars are the candidates. */
-function lookOfBars({ name }: ChartSeries, { x }: SeriesChartModel, candidates: Candidates): SeriesLook | undefined {
+/** `undefined` unless the places of the chart are the candidates. */
+function barsOfCandidates({ x }: SeriesChartModel, candidates: Candidates): SeriesLook['bars'] {
   if (candidates.axes.length === 0 || candidates.grid.valuesOf(x.label).length === 0) return undefined;
   const { grid, axes, determines, valuesOf } = candidates;
   const { count, indexOf, nameOf } = valuesOf(axes);
   if (count > MOST_COLOURS || !determines([x.label], axes)) return undefined;
-  const bars = valuesOf([x.label]).points.map((point) => ({
+  return valuesOf([x.label]).points.map((point) => ({
     x: chartPlace(axisValueAt(grid, point, x.label)) ?? '',
     colour: indexOf(point),
     colourName: nameOf(point),
   }));
-  return { label: name, colour: 0, pattern: 0, bars };
 }

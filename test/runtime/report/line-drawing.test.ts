@@ -55,6 +55,25 @@ describe('a line over progress', () => {
       assertCurves(await chartOf(...METHODS, `chart line(x: ${x}, y: loss)`), [lossAfter(10), lossAfter(8)]);
   });
 
+  it('has the loss at each communication over `bytesSent`, or says that it was not stored', async () => {
+    const long = train('localSgd(0.001, period: 25)', 'for 1_010 steps');
+    const { series, incomplete } = await chartOf(long, 'chart line(x: bytesSent, y: loss)');
+    const [{ points }] = series;
+    // Each of the two workers sends 4 B in a round.
+    assertNear(
+      points.map(({ y }) => y),
+      points.map(({ x }) => lossAfter((25 * Number(x)) / 8, 0.001)),
+    );
+    assert.deepEqual([points.at(-1)?.x, incomplete], [320, undefined]);
+    const view = await runOf(long);
+    const written = { place: 0, model: createReport(view.experiment, view.records).charts[0] };
+    assert.match(String(drawChosen(written, { x: 'bytesSent' }, view).incomplete), /after their communication/);
+  });
+
+  it('joins no methods if their curves were not stored', async () => {
+    assertFinal(await chartOf(...METHODS, 'chart line(x: wallClock, y: idleShare)'), [1, 1]);
+  });
+
   it('ends with the last step, which a trace need not have', async () => {
     const chart = await chartOf(train('sgd(0.1)'), 'measure trace(every: 4)', 'chart line(x: step, y: loss)');
     assert.deepEqual(

@@ -116,6 +116,7 @@ describe('a candidate', () => {
       'chart line(x: size, y: time, series: alg)',
       'chart bar(x: alg, y: time[size: 1 MB])',
       'chart bar(x: alg, y: time)',
+      'chart bar(x: alg, y: [time[size: 1 MB], time[size: 2 MB]])',
     );
     const coloursOf = ({ series }: SeriesChartModel) =>
       series.flatMap(({ look }) => (look?.bars ?? [look]).map((one) => `${one?.colourName} ${one?.colour}`));
@@ -123,6 +124,7 @@ describe('a candidate', () => {
       ['ring 0', 'direct 1'],
       ['ring 0', 'direct 1'],
       ['1 MB 2', '2 MB 3'],
+      ['ring 0', 'direct 1', 'ring 0', 'direct 1'],
     ]);
   });
 });
