@@ -6,6 +6,7 @@ import { copyFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
+import { EDITOR_NODE } from './harness/code-server.ts';
 import { TAKES_SHOTS, type Workbench } from './harness/drive-workbench.ts';
 import { beginScenario } from './harness/scenario.ts';
 import { untilStored } from './harness/stored-state.ts';
@@ -101,8 +102,9 @@ describe('the table of runs', () => {
   /** Runs the texts in another folder, where no window follows them, and copies the project. Returns their losses. */
   function addFinishedRuns(texts: readonly string[]): number[] {
     const { folder, remove } = createWorkspace();
+    // A repetition gives the same digits only with the same version of Node.
     const call = (...args: string[]) =>
-      spawnSync(process.execPath, [path.resolve('out/minified/cli.cjs'), ...args], { cwd: folder, encoding: 'utf8' });
+      spawnSync(EDITOR_NODE, [path.resolve('out/minified/cli.cjs'), ...args], { cwd: folder, encoding: 'utf8' });
     call('runs', 'init');
     const losses = texts.map((text) => {
       writeFileSync(path.join(folder, FILE), text);
@@ -318,19 +320,19 @@ describe('the table of runs', () => {
 
   it('says who reaches the loss first, and what a lower latency does to each method', async () => {
     await run(overNetwork('20 ms'));
-    await frameWith('text=/localSgd, uncompressed reaches a loss of .* first, .*one seed/');
+    await frameWith('text=/localSgd reaches a loss of .* first, .*one seed/');
     await workbench.shoot('verdict');
     await run(overNetwork('2 ms'));
     await workbench.command('Syncline: Show Table of Runs');
     await findTable();
     await table.getByLabel('Filter').fill('overNetwork');
     await hasRows(2);
-    await table.getByText(/^sgd, topK reaches a loss of /).waitFor();
+    await table.getByText(/^topK reaches a loss of /).waitFor();
     await unselect();
     await table.getByLabel('Select all').check();
     await workbench.shoot('verdict-table');
     await press('Compare');
-    await frameWith('text=/the total time falls from .* Now sgd, topK reaches .* instead of localSgd/');
+    await frameWith('text=/the total time falls from .* Now topK reaches .* instead of localSgd/');
     await workbench.shoot('verdict-compared');
   });
 });

@@ -12,6 +12,10 @@ import { TAKES_SHOTS } from './drive-workbench.ts';
 import { until } from './until.ts';
 
 const TOOLS = path.resolve('tools/node_modules');
+/** The Node that runs VS Code and its extensions. */
+export const EDITOR_NODE = process.versions.node.startsWith('24.')
+  ? process.execPath
+  : path.join(TOOLS, '.node24/bin/node');
 /**
  * The package is installed once for all servers of a process, because each installation starts a separate code-server.
  */
@@ -102,7 +106,6 @@ export async function startCodeServer({
   extensions = [],
   moreBuiltIn = [],
 }: CodeServerOptions = {}): Promise<CodeServer> {
-  const node = process.versions.node.startsWith('24.') ? process.execPath : path.join(TOOLS, '.node24/bin/node');
   const entry = path.join(TOOLS, 'code-server/out/node/entry.js');
   if (!existsSync(entry)) throw new Error('code-server is not installed; run `npm run setup:vscode`');
   const home = mkdtempSync(path.join(tmpdir(), 'syncline-code-server-'));
@@ -128,7 +131,7 @@ export async function startCodeServer({
   const childEnv = { ...process.env, NODE_COMPILE_CACHE: path.resolve('out/compiled-vscode'), ...env, ...own };
   if (vsix && !isInstalled) {
     rmSync(INSTALLED, { recursive: true, force: true });
-    execFileSync(node, [entry, ...places, '--install-extension', vsix], { env: childEnv, stdio: 'pipe' });
+    execFileSync(EDITOR_NODE, [entry, ...places, '--install-extension', vsix], { env: childEnv, stdio: 'pipe' });
     isInstalled = true;
   }
   for (const folder of extensions)
@@ -148,7 +151,7 @@ export async function startCodeServer({
   const options = [`builtin-extensions-dir=${builtIn}`, ...(runsSuite ? ['enable-smoke-test-driver'] : [])];
   const args = [entry, '--auth', 'none', '--bind-addr', authority, ...places, ...quiet];
   for (const option of options) args.push('--vscode-option', option);
-  const child = spawn(node, args, { env: childEnv, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+  const child = spawn(EDITOR_NODE, args, { env: childEnv, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
   let log = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (data) => (log += data));
   const exited = new Promise((resolve) => child.once('exit', resolve));
