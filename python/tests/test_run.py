@@ -51,6 +51,11 @@ class Run(unittest.TestCase):
         (point,) = syncline.explain(str(FILE), point=1, size=["1 MiB", "4 MiB"])["points"]
         np.testing.assert_allclose(point["changes"][0]["time"], 14 * (500e-9 + 2**22 / 8 / 50e9), rtol=1e-9)
 
+    def test_explains_a_training(self) -> None:
+        (point,) = syncline.explain(TRAINING)["points"]
+        (change,) = (change for change in point["changes"] if change["label"] == "`lr: 0.25`")
+        np.testing.assert_allclose(change["loss"], syncline.run(TRAINING, lr=[0.25])["loss"][0], rtol=1e-12)
+
     def test_takes_numbers_of_python_and_numpy(self) -> None:
         for rates in ([0.1, 0.3], (0.1, 0.3), np.array([0.1, 0.3])):
             self.assertEqual(list(syncline.run(TRAINING, lr=rates)["lr"]), [0.1, 0.3])
