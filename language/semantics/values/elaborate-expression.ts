@@ -42,6 +42,7 @@ import {
   unitOfType,
   VECTOR,
 } from '../types.ts';
+import { ambiguousConstant } from './ambiguous-constant.ts';
 import { bitsOrBytes } from './bits-or-bytes.ts';
 import { dashedName } from './dashed-name.ts';
 import { elaborateCall } from './elaborate-call.ts';
@@ -129,7 +130,12 @@ export function conform(
   if (expected.param?.per && fits(found.type, { is: 'list', item: expected.type })) return found;
   const types = { expected: expected.type, found: found.type };
   context.report(
-    productAsQuantity(node) ?? { ...mismatch(node, expected, found.type, context.catalog), types, spot: { node } },
+    productAsQuantity(node) ??
+      ambiguousConstant(node, expected.type, context.catalog) ?? {
+        ...mismatch(node, expected, found.type, context.catalog),
+        types,
+        spot: { node },
+      },
   );
   return BROKEN;
 }
