@@ -144,7 +144,9 @@ export function uneven({ line, cells }: TableRow, width: number, delimiter: stri
   const isLonger = lengthOf(cells) > width;
   const hint = 'put numbers with commas in quotes, or separate columns with semicolons';
   const message = `expected ${width} fields, found ${isLonger ? lengthOf(cells) : cells.length}`;
-  return new FileError(line, message, isLonger && delimiter === ',' ? hint : undefined);
+  const canBeSplitNumber = isLonger && delimiter === ',' && /\d,\d/.test(cells.join());
+  const otherHint = 'give the row one field per column; if the line is a footer or a remark, begin it with `# `';
+  return new FileError(line, message, canBeSplitNumber ? hint : otherHint);
 }
 
 /** Rows with content. Comments and the lines of drawn tables are skipped. */

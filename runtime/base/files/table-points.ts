@@ -21,6 +21,9 @@ export interface Points {
 export const SUMMARY =
   /^(?:(?:grand |sub)?total|sum|average|avg|mean|median|min|max|minimum|maximum|count|std(?:dev)?|gesamt|summe|mittelwert|somme|moyenne|totale?|suma|promedio|media|合计|总计|平均值?):?$/i;
 
+export const summaryNote = (line: number, word: string): string =>
+  `line ${line}, \`${word}\`, summarizes other rows and is ignored`;
+
 /** Cells without a result, or too narrow for it: `inf`, `#DIV/0!`, `####`. */
 export const NO_RESULT = /^(?:[-+]?inf(?:inity)?|#[\w/]+[!?]?|#+)$/i;
 
@@ -64,7 +67,7 @@ export function isPoint(
   if (isNumeric.every((numeric, i) => !numeric || figures[i])) return true;
   const summary = cells.find((cell) => SUMMARY.test(cell));
   if (summary !== undefined) {
-    notes.push(`line ${line}, \`${summary}\`, summarizes other rows and is ignored`);
+    notes.push(summaryNote(line, summary));
     return false;
   }
   const odd = cells.flatMap((cell, i) => (isNumeric[i] && !figures[i] && !isMissing(cell) ? [i] : []));

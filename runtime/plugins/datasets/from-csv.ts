@@ -18,7 +18,8 @@ export const fromCsv = defineDataset({
   since: '0.2.0',
   summary: 'Samples from a CSV or Parquet file, one per row: `height,weight,class`.',
   doc: `One sample per row. One column has the labels, and every other one is a feature. Unless the \`label\` argument names it, the label column is the column called \`label\`,
-\`target\`, \`class\` or \`y\`, or else the last; a warning appears if both are possible. The pandas index is not treated as a column. Words, and integers
+\`target\`, \`class\` or \`y\`, or else the last; a warning appears if both are possible, or if \`features\` or \`omit\` names that column.
+The pandas index and the row names of R are not treated as columns. Words, and integers
 with up to 20 different values, are classes; other numbers are real labels.
 
 - **The header** is the row of names above the samples, or \`0,1,2,...\` as pandas writes it. Another first row with the types of the rows below is a
@@ -29,16 +30,19 @@ with up to 20 different values, are classes; other numbers are real labels.
   and each mark such as \`NA\` count as a word here.
 - **Missing** are empty cells, \`NA\`, \`N/A\`, \`NaN\`, \`null\`, \`None\`, \`nil\`, \`?\`, \`.\`, dashes and spreadsheet errors. In a column of words, \`none\` is a
   value, and so is \`-\` beside \`+\`.
-- **Ignored** with a warning are rows without a label, columns without a name or with more than 20 different words, and summary rows, which lack a
-  number and have a word such as \`Total\`. An \`Average\` that recurs in a column of words is a value.
+- **Ignored** with a warning are rows without a label, summary rows, and columns without a name, without values or with more than 20 different words.
+- **Summary rows** have a word such as \`Total\` or \`Average\`. They lack a number, or their numbers are that statistic of the block above or of all
+  rows. If other complete rows have the word, it is a value.
 - **Ids** and row numbers are features, with a warning that offers \`omit\`.
 - **Units** can follow a name, or be in a row below the header. Sizes, times and rates are converted to base units; with others, as in
   \`height (m)\`, the numbers are used as written.
-- **Comments** start with \`#\` and a blank. Rows that start with a spreadsheet error such as \`#N/A\`, or with a name such as \`#7\`, are data.
+- **Comments** start with \`#\` and a blank; those that resemble a sample are reported. Rows that start with a spreadsheet error such as \`#N/A\`, or with a name such as \`#7\` or \`# 7\`, are data.
 
 In each class, every \`judged\`-th row is a test sample. The table can come from a spreadsheet: commas, semicolons or tabs, decimal points
 or commas. A file whose name ends with \`.parquet\` is read as Parquet, with any compression that pandas writes. Tables may be compressed
 with gzip, bzip2, Zstandard or ZIP, and may be up to 64 MiB. Hover and results say what was selected.
+
+After \`let\`, a call with only a file and \`label\` is a measurement. Add any other argument, such as \`standardized: true\`, to declare a data set.
 
 **Validated** training on a table of the iris flowers equals training on \`iris\`.`,
   cites: [],

@@ -6,9 +6,13 @@ import { readByRules, type Table, type TableColumn, type TableRules } from '../r
 import { lengthOf, normalizedLines, rowsIn, type TableRow, withHashRows } from '../table-layout.ts';
 import { numberCellIn } from '../table-numbers.ts';
 import { headingIn, inBaseUnits } from '../table-units.ts';
+import { commentRowsIn } from './comment-rows.ts';
 import { findHeader, type HeaderGuess } from './find-header.ts';
 import { previewOf } from './preview.ts';
+import { withoutSummaries } from './proven-summaries.ts';
+import { withIndexField } from './row-names.ts';
 import { sampleRows } from './sample-rows.ts';
+import { withValues } from './with-values.ts';
 
 export interface DataTableOptions {
   /** Whether the table has a header; guessed if absent. */
@@ -26,7 +30,7 @@ export interface DataTable extends Table {
 
 /** Reads a table with one sample per row. @throws FileError */
 export function readDataTable(original: string, { header, missing = [] }: DataTableOptions = {}): DataTable {
-  const text = normalizedLines(original);
+  const text = withIndexField(normalizedLines(original));
   const marks = new Set(missing);
   const preview = previewOf(text, marks);
   const { guess, start, ...found } = findHeader(preview, header);
@@ -46,7 +50,7 @@ export function readDataTable(original: string, { header, missing = [] }: DataTa
       const layout = { ...found, delimiter, above };
       const below = rowsIn(part, delimiter, { allowsWords: true }).filter((row) => row.line > line);
       repeated = below.filter(isRepeated);
-      const samples = below.filter((row) => !isRepeated(row));
+      const samples = below.filter((row) => !isRepeated(row)).concat(commentRowsIn(part, preview, found).samples);
       return { ...layout, ...withHashRows(part, layout, samples, { allowsWords: true }) };
     },
     pointsIn: (layout, notes) => sampleRows(layout, preview, marks, notes),
@@ -54,6 +58,11 @@ export function readDataTable(original: string, { header, missing = [] }: DataTa
     equalNames: 'all are read',
   };
   const table = readByRules(text, rules);
+  const { disabled, ambiguous } = commentRowsIn(text, preview, found);
+  const notes = remarkOn(ambiguous, 'a comment').map(
+    (remark) =>
+      `${remark}; if \`${ambiguous[0].cells[0]}\` is a value, put it in quotes, and otherwise remove the line`,
+  );
   const hasIndex = head[0] === '' && preview.isNumeric[0];
   const remarks = [
     ...remarkOn(
@@ -61,11 +70,12 @@ export function readDataTable(original: string, { header, missing = [] }: DataTa
       'a title',
     ),
     ...remarkOn(repeated, 'a repeated header'),
+    ...remarkOn(disabled, 'a comment'),
     ...(line >= start && !canRepeat ? [`line ${start} is the header`] : []),
     ...(hasIndex ? ['the unnamed first column is an index'] : []),
   ];
   const columns = marks.size === 0 ? table.columns : table.columns.map((column) => withoutMarks(column, marks));
-  return { ...table, columns, guess, remarks };
+  return { ...withoutSummaries({ ...table, columns, notes: [...table.notes, ...notes] }), guess, remarks };
 }
 
 function remarkOn(rows: readonly TableRow[], what: string): string[] {
@@ -75,23 +85,14 @@ function remarkOn(rows: readonly TableRow[], what: string): string[] {
 
 /** The mark `-999` also matches `-999.0`. */
 function withoutMarks(column: TableColumn, marks: ReadonlySet<string>): TableColumn {
-  const { name, header, unit, isPartOfName, note, numbers } = column;
+  const { unit, isPartOfName, numbers } = column;
   const values = [...marks]
     .filter(numberCellIn)
     .map((mark) => inBaseUnits(Number(mark.replace(',', '.')), isPartOfName ? undefined : unit));
   const isMarked = (value: number | undefined): boolean => value !== undefined && values.includes(value);
-  let cells: readonly string[] | undefined;
-  return {
-    name,
-    header,
-    unit,
-    isPartOfName,
-    note,
-    numbers: numbers?.map((value) => (isMarked(value) ? undefined : value)),
-    // The cells of a large column of numbers are slow to get, and rarely needed.
-    get cells() {
-      cells ??= column.cells.map((cell, row) => (marks.has(cell) || isMarked(numbers?.[row]) ? '' : cell));
-      return cells;
-    },
-  };
+  return withValues(
+    column,
+    numbers?.map((value) => (isMarked(value) ? undefined : value)),
+    () => column.cells.map((cell, row) => (marks.has(cell) || isMarked(numbers?.[row]) ? '' : cell)),
+  );
 }

@@ -4,8 +4,8 @@ import { holdsNumbers, isPoint, isWhole, type PointRow, type Points, SUMMARY } f
 import { countRecurring } from './find-header.ts';
 import { hasNumber, type Preview, parseRow } from './preview.ts';
 
-/** These words also recur in summaries, once for each group of rows. */
-const TOTAL = /total|sum|somme|gesamt|计/i;
+/** The words of `SUMMARY` that mean a sum. */
+export const TOTAL = /total|sum|somme|gesamt|计/i;
 
 /** @throws FileError */
 export function sampleRows(
@@ -17,7 +17,7 @@ export function sampleRows(
   const rows = layout.rows.map((row) => parseRow(row, missing)).filter((row) => isWhole(row, layout, notes));
   const isNumeric = layout.head.map((_, column) => holdsNumbers(rows, column));
   const isComplete = ({ figures }: PointRow): boolean => isNumeric.every((numeric, i) => !numeric || figures[i]);
-  const categories = isNumeric.map((numeric, column) => categoriesIn(numeric ? [] : rows, column, isComplete));
+  const categories = isNumeric.map((numeric, column) => categoriesIn(numeric ? [] : rows, column, isNumeric));
   function isSample(row: PointRow): boolean {
     if (isComplete(row)) return true;
     const cells = row.cells.map((cell, column) => (categories[column]?.has(cell) ? '' : cell));
@@ -28,15 +28,20 @@ export function sampleRows(
   return { rows: rows.filter(isSample), isNumeric };
 }
 
-/** The words such as `Average` that are values of a column, because they recur or are in a row without gaps. */
-function categoriesIn(rows: readonly PointRow[], column: number, isComplete: (row: PointRow) => boolean): Set<string> {
-  const seen = new Set<string>();
+/**
+ * The words such as `Average` that are values of a column, because their rows have numbers in all numeric columns.
+ * Summaries of several blocks all have the same gaps.
+ */
+function categoriesIn(rows: readonly PointRow[], column: number, isNumeric: readonly boolean[]): Set<string> {
+  const gapsByWord = new Map<string, readonly boolean[]>();
   const categories = new Set<string>();
-  for (const row of rows) {
-    const cell = row.cells[column] ?? '';
+  for (const { cells, figures } of rows) {
+    const cell = cells[column] ?? '';
     if (!SUMMARY.test(cell)) continue;
-    if (isComplete(row) || (seen.has(cell) && !TOTAL.test(cell))) categories.add(cell);
-    seen.add(cell);
+    const gaps = (gapsByWord.get(cell) ?? isNumeric).map((isGap, i) => isGap && !figures[i]);
+    if (!gaps.includes(true)) categories.add(cell);
+    // A total is rarely a class, so it needs one complete row.
+    if (!TOTAL.test(cell)) gapsByWord.set(cell, gaps);
   }
   return categories;
 }

@@ -37,7 +37,31 @@ export function chooseColumns(
     throw new FileError(1, `the label column \`${target.header}\` is also in \`${argument}\``, 'remove it there');
   }
   const inputs = selected ?? others.filter((column) => column !== target);
-  return { target, clients, inputs, categories: categorical.flatMap(named), indices, doubt };
+  const candidates = table.columns.filter((column) => column !== clients && !indices.includes(column));
+  const moved = label === '' ? movedLabel(target, candidates, omitted) : undefined;
+  return { target, clients, inputs, categories: categorical.flatMap(named), indices, doubt: moved ?? doubt };
+}
+
+/** A warning if `features` or `omit` names the column that would otherwise have the labels. */
+function movedLabel(
+  target: TableColumn,
+  candidates: readonly TableColumn[],
+  omitted: readonly TableColumn[],
+): Finding | undefined {
+  const usual = labelColumn(
+    candidates.filter((column) => !omitted.includes(column) || !isBookkeeping(column.header)),
+  ).target;
+  if (!usual || usual === target) return undefined;
+  const hasLabelName = ({ header }: TableColumn): boolean => meaningOf(header).role === 'labels';
+  if (hasLabelName(target) && !hasLabelName(usual)) return undefined;
+  const argument = omitted.includes(usual) ? 'omit' : 'features';
+  return {
+    code: 'dataset/ambiguous',
+    severity: 'warning',
+    message: `the labels are taken from \`${target.header}\`, because \`${usual.header}\` is in \`${argument}\``,
+    hint: `specify the column with \`label\`, or remove \`${usual.header}\` from \`${argument}\``,
+    addArgument: labelArgument(target.header),
+  };
 }
 
 /** At least one column. The name may lack the unit, or differ in case. @throws FileError */

@@ -19,6 +19,17 @@ export function createMissingTest(
   return (row) => marks.has(column.cells[row]);
 }
 
+/** Whether a column has no value in these rows. A mark such as `None` beside empty cells still carries information. */
+export function isEmptyColumn(
+  column: TableColumn,
+  rows: readonly number[],
+  missing: readonly string[] | undefined,
+): boolean {
+  if (column.numbers || !rows.every((row) => isUsualMark(column.cells[row]))) return false;
+  const marks = [...new Set(column.cells)];
+  return rows.every(createMissingTest(column, missing)) && (marks.length === 1 || !marks.some(mayBeClass));
+}
+
 export const isUsualMark = (cell: string): boolean => isMissing(cell) || isErrorCell(cell) || cell === '<NA>';
 
 /** Whether a mark for missing values is also a common name of a class. */

@@ -5,7 +5,7 @@ import type { Dataset } from '../../../api/oracles.ts';
 import { FileError, type TableColumn } from '../../../base/index.ts';
 import { type Choice, MOST_CLASSES } from './choice.ts';
 import { chooseColumns, isBookkeeping, REMARKS } from './choose-columns.ts';
-import { createMissingTest } from './missing-words.ts';
+import { createMissingTest, isEmptyColumn } from './missing-words.ts';
 import { tableIn } from './table-in.ts';
 import {
   cellWarnings,
@@ -65,6 +65,10 @@ function read(choice: Choice): Samples {
   const writers: FeatureWriter[] = [];
   const ignored = new Map<TableColumn, number>();
   for (const given of chosen.inputs) {
+    if (isEmptyColumn(given, rows, choice.missing)) {
+      ignored.set(given, 0);
+      continue;
+    }
     const column = categories.includes(given) ? asWords(given) : given;
     const features = featuresOf(column, rows, choice.standardized);
     if (features.count > MOST_CLASSES && !categories.includes(given)) {

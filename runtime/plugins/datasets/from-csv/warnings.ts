@@ -92,12 +92,15 @@ export function textWarnings(
   { omit = [], categorical = [] }: Choice,
 ): Finding[] {
   const headers = [...ignored.keys()].map(({ header }) => header);
+  const addArgument = listArgument('omit', [...omit, ...headers]);
   return [...ignored].map(([{ name, header }, nWords]) =>
-    leftOut(`the column \`${name}\` has ${nWords} distinct text values and is ignored`, {
-      hint: 'list it in `omit`, or in `categorical` for one feature per value',
-      addArgument: listArgument('omit', [...omit, ...headers]),
-      otherArgument: listArgument('categorical', [...categorical, header]),
-    }),
+    nWords === 0
+      ? leftOut(`the column \`${name}\` has no values and is ignored`, { hint: 'list it in `omit`', addArgument })
+      : leftOut(`the column \`${name}\` has ${nWords} distinct text values and is ignored`, {
+          hint: 'list it in `omit`, or in `categorical` for one feature per value',
+          addArgument,
+          otherArgument: listArgument('categorical', [...categorical, header]),
+        }),
   );
 }
 

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Choice } from '../../../../runtime/plugins/datasets/from-csv/choice.ts';
 import { samplesIn } from '../../../../runtime/plugins/datasets/from-csv/samples.ts';
+import { LEFT_OUT } from '../../../../runtime/plugins/datasets/from-csv/warnings.ts';
 import { fromCsv } from '../../../../runtime/plugins/datasets/from-csv.ts';
 import { softmaxRegression } from '../../../../runtime/plugins/problems/softmax-regression.ts';
 
@@ -37,6 +38,33 @@ const TABLES: Readonly<Record<string, readonly [string, readonly number[], ...st
   'the class `Average`': ['a,y / ,Average / 2,Good / 3,Average', [3, 1, 2]],
   'a summary': ['a,y / 1,p / 2,q / Average,p', [2, 1, 2], 'dataset/left-out'],
   subtotals: ['g,a,y / u,1,p / Subtotal,,p / v,2,q / Subtotal,,q', [2, 3, 2], 'dataset/left-out', 'dataset/left-out'],
+  'averages of blocks': ['g,a,y / u,1,p / Average,,p / v,2,q / Average,,q', [2, 3, 2], LEFT_OUT, LEFT_OUT],
+  'the class `Average` with different gaps': ['a,b,y / 1,2,Good / ,3,Average / 4,,Average', [3, 2, 2]],
+  'a complete total and a rounded mean': [
+    'g,a,y / u,1,0 / v,2,1 / u,4,1 / Total,7,2 / Mean,2.33,0.67',
+    [3, 3, 2],
+    LEFT_OUT,
+    LEFT_OUT,
+  ],
+  'complete totals of blocks': [
+    'g,a,y / u,1,0 / u,2,1 / Sum,3,1 / v,4,1 / v,5,1 / Sum,9,2',
+    [4, 3, 2],
+    LEFT_OUT,
+    LEFT_OUT,
+  ],
+  'a total on the fast path': [
+    `g,a,y / ${counted((i) => `${'u'.repeat(50)},2,${i % 2}`, 2000)} / Total,4000,1000`,
+    [2000, 2, 2],
+    LEFT_OUT,
+  ],
+  'a `Total` that is not the sum': ['g,a,y / u,1,0 / v,2,1 / Total,4,1', [3, 4, 2]],
+  'an `Average` that is the mean only once': ['a,y / 1,p / 3,p / 2,Average / 7,Average', [4, 1, 2]],
+  'names such as `# 3`': ['g,a,y / u,1,p / # 3,2,q / # checked, twice, today / u,3,q', [3, 3, 2]],
+  'a comment that could be a sample': ['g,a,y / u,1,p / # v,2,q / u,3,q', [2, 2, 2], LEFT_OUT],
+  'the row numbers of R': ['"a","b","y" / "1",5.5,2,"p" / "2",6.5,3,"q"', [2, 2, 2]],
+  'the row names of R': ['"a";"y" / "Fiat";5,5;"p" / "Audi";6,5;"q"', [2, 1, 2], LEFT_OUT],
+  'a separator after each sample': ['a,b,y / 1,5.5,p, / 2,6.5,q,', [2, 2, 2]],
+  'an empty column': ['a,e,y / 1,,p / 2,NA,q', [2, 1, 2], 'omit: ["e"]'],
   'counts that end in a word': [
     `n,y / ${counted((i) => `${['more', 2, 4][i % 3]},${i % 2}`)}`,
     [12, 1, 2],
@@ -80,6 +108,23 @@ describe('an ordinary table', () => {
     assert.throws(() => read(table, { features: ['y'], label: 'y' }), /also in `features`/);
   });
 
+  it('has a warning if the chosen columns change the label', () => {
+    const messages = (head: string, choice: Partial<Choice>): string =>
+      read(`${head} / 1,2,3 / 4,5,6`, choice)
+        .warnings.map(({ message }) => message)
+        .join();
+    assert.match(messages('a,b,y', { features: ['a', 'y'] }), /from `b`, because `y` is in `features`/);
+    assert.match(messages('a,b,c', { omit: ['c'] }), /from `b`, because `c` is in `omit`/);
+    assert.equal(messages('a,b,c', { omit: ['c'], label: 'b' }), '');
+    assert.equal(messages('a,b,id', { omit: ['id'] }), '');
+    assert.equal(messages('a,y,c', { omit: ['c'] }), '');
+  });
+
+  it('has a hint for a footer', () => {
+    for (const footer of ['Source: Eurostat, 2024', 'By Ann, Bo, Cy, 2024'])
+      assert.throws(() => read(`a,b,y / 1,2,3 / 4,5,6 / ${footer}`), { hint: /footer/ });
+  });
+
   it('has the given missing marks, also on the fast path', () => {
     for (const n of [1, 3000]) {
       const rows = counted(() => '1,None / -999.0,p / NA,p / 3,p / 9,unknown', n);
@@ -89,9 +134,10 @@ describe('an ordinary table', () => {
   });
 
   it('names the lines and columns that it skips', () => {
-    assert.deepEqual(read('Survey / Unnamed: 0,a,y / 0,1,p / Unnamed: 0,a,y / 1,2,q').remarks, [
+    assert.deepEqual(read('Survey / Unnamed: 0,a,y / 0,1,p / Unnamed: 0,a,y / 1,2,q / # 2,3,q').remarks, [
       'line 1 is skipped as a title',
       'line 4 is skipped as a repeated header',
+      'line 6 is skipped as a comment',
       'the column `Unnamed: 0` is skipped as an index',
     ]);
   });
