@@ -131,7 +131,7 @@ for (const [where, start] of [['page', openPlainPanel], ...HOSTS] as const) {
     const itOnContent = usesAllControls ? it : () => {};
     const shoot = (name: string) =>
       TAKES_SHOTS && host.page.screenshot({ path: `out/shots/controls-${where}-${name}.png` });
-    const charts = () => host.panel.locator('.charts .chart');
+    const charts = () => host.panel.locator('.charts > .chart');
 
     before(async () => {
       host = await start();

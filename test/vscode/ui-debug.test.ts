@@ -104,7 +104,11 @@ describe('debugging in the user interface', () => {
       await page.keyboard.press('Escape');
       await workbench.putCursorBehind('state ', { line: 'state y' });
       await workbench.command('Show or Focus Hover');
-      return comesUp(link, nTries + 1);
+      // On a busy machine, the run is too slow to be replayed unasked.
+      const offer = page.locator('.monaco-hover a', { hasText: 'Replay the run' });
+      if (!(await comesUp(link.or(offer), nTries + 1))) return false;
+      if (await offer.isVisible()) await offer.click();
+      return link.isVisible();
     });
     await workbench.shoot('debug-1-hover');
     await link.click();
