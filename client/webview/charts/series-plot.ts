@@ -107,7 +107,11 @@ export function createSeriesPlot({ onZoom, onPick }: PlotListener): PlotView<Ser
       const [model, size] = [current, { width: chart.width, height: chart.height }];
       return { ...size, paint: (context) => paintOffscreen(context, model, size) };
     },
-    dispose: () => chart?.destroy(),
+    dispose() {
+      chart?.destroy();
+      // A focused legend entry still ends its highlight when it is removed.
+      chart = undefined;
+    },
   };
 }
 
