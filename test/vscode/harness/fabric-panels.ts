@@ -30,7 +30,7 @@ export function fabricPanels(page: Page, workbench: Workbench, folder: string) {
     async showNetwork(): Promise<void> {
       await workbench.putCursorBehind('routes', { line: 'routes' });
       await workbench.command('Syncline: Show Network');
-      await panel.getByText('Busiest cable').waitFor();
+      await panel.getByText(/Busiest cable/).waitFor();
     },
   };
 }
