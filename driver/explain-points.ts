@@ -174,7 +174,7 @@ function chooseExperiment(all: readonly Experiment[], { experiment: name, file }
   if (others.length > 0) throw new UsageError(`name one of the experiments ${listExperiments(explainable)}`);
   if (experiment.search && createExpansion(experiment).nPoints > 1) {
     throw new UsageError(
-      `the points of the search \`${experiment.name}\` have no numbers; set each of its axes to one value, or open a trial in the editor`,
+      `the points of the search \`${experiment.name}\` have no numbers; set each of its axes to one value with \`--set\`, or open a trial in the editor`,
     );
   }
   return experiment;

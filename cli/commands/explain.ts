@@ -1,5 +1,5 @@
 /** `syncline explain`: says what limits one or two points of a collective or a training. */
-import type { Environment, ExitCode } from '../../driver/environment.ts';
+import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
 import { explainPoints } from '../../driver/explain-points.ts';
 import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile } from '../../driver/load-file.ts';
@@ -26,6 +26,10 @@ export async function explain(
   environment: Environment,
 ): Promise<ExitCode> {
   const { stdout, stderr, interrupt } = environment;
+  if (/\.jsonl?$/i.test(file))
+    throw new UsageError(
+      'expected a .syncline file, found stored results; name their source, or open one of their points in the editor',
+    );
   const loaded = await loadFile(file, environment, set, experiment);
   stderr.write(formatIssues(loaded, false));
   if (!loaded.planned) return 1;
@@ -53,7 +57,12 @@ export async function explain(
         found = foundSoFar(progress);
         const latest = found.filter((line) => !before.includes(line));
         const { point, done, total } = progress;
-        status.show([`point ${point}: ${done} of at most ${total} simulations`, ...latest.slice(0, 1)].join('; '));
+        status.show(
+          [
+            `point ${point}: ${done} of at most ${total} ${progress.partial ? 'runs' : 'simulations'}`,
+            ...latest.slice(0, 1),
+          ].join('; '),
+        );
       },
     },
     environment,

@@ -58,7 +58,7 @@ function collectiveSections(point: ExplainedPoint, all: readonly ExplainedPoint[
 
 function trainingSections(point: ExplainedTraining, layout: Layout): readonly string[] {
   const others = listed(point, null).map(({ label }) => label);
-  const unlisted = others.length > 0 ? [`No large and clear gain: ${others.join(', ')}.`] : [];
+  const unlisted = others.length > 0 ? [`Also tried, without a large and clear gain: ${others.join(', ')}.`] : [];
   return [
     layout.paragraph(point.text),
     ...trainingBars(point).map(({ title, bars }) =>

@@ -147,7 +147,10 @@ export function checkBudget(
   const nRuns = countChoices(axes) * repeat;
   const node = experiment.statements.filter(ast.isGoal).find((line) => line.budget)?.budget;
   if (!node || !('runs' in budget) || budget.runs <= nRuns) return;
-  const message = `there are only ${nRuns} distinct runs, so the search tries all of them`;
+  const message =
+    nRuns === 1
+      ? 'there is only one run, so the search has no choice'
+      : `there are only ${nRuns} distinct runs, so the search tries all of them`;
   const issue = warning('search/more-than-all', message, `write \`${nRuns} runs\``);
   context.report({ ...issue, fixes: [replaceBy(String(nRuns))], spot: { node } });
 }

@@ -22,6 +22,7 @@ const LEARNING: Readonly<Record<ChangeKind, number>> = {
   resource: Math.log(1.7),
   tuning: Math.log(1.3),
 };
+const NEGLIGIBLE_FALL = 0.02;
 /** Gains above this fraction of the largest one count as similar. */
 const SIMILAR = 0.8;
 
@@ -82,8 +83,18 @@ export function paceGain([{ outcome: before }, { outcome: after }]: Pair): numbe
   return Math.log(before.time / before.steps / (after.time / after.steps)) || 0;
 }
 
+/**
+ * `fall` is the logarithm of the factor by which the loss has fallen. While it is small, ratios of the fall count: a loss
+ * of 2.1 instead of 2.2 is twice the progress from 2.3.
+ */
+function progressOf(fall: number): number {
+  const shifted = Math.max(0, fall) + NEGLIGIBLE_FALL;
+  return shifted < 1 ? Math.log(shifted) : shifted - 1;
+}
+
 export function learningGain([before, after]: Pair): number {
-  if (!before.outcome.reached && !after.outcome.reached) return before.tail - after.tail;
+  if (!before.outcome.reached && !after.outcome.reached)
+    return progressOf(before.start - after.tail) - progressOf(before.start - before.tail);
   if (!after.outcome.reached) return -learningGain([after, before]);
   const inSteps = Math.log(Math.max(1, before.outcome.steps) / Math.max(1, after.outcome.steps));
   // The steps of a run that has missed the target are only a lower bound.

@@ -7,7 +7,7 @@ import type {
 } from '../../../api/training-explanation.ts';
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';
 import { formatNumber } from '../../../base/units/format.ts';
-import { compareScores, type Score } from '../../comparison/verdict.ts';
+import { areEqual, compareScores, type Score } from '../../comparison/verdict.ts';
 import { BUSY, capitalized, timeText } from '../words.ts';
 import { busyLinkText, factorsComparison, sharesText } from './time-factors.ts';
 
@@ -55,7 +55,7 @@ function fasterText(explanation: TrainingExplanation): string {
   if (!time) return '';
   if (!best?.time) {
     return hasTarget && nReached === 0
-      ? 'Faster steps gain no time while it misses the target.'
+      ? `Faster steps gain no time while it misses the target${shortestStepsText(explanation)}.`
       : 'No change that was tried makes its steps clearly faster.';
   }
   const result =
@@ -63,6 +63,15 @@ function fasterText(explanation: TrainingExplanation): string {
       ? `makes ${stepsText(best.steps)} instead of ${formatNumber(steps)}`
       : `takes ${timeText(best.time)}, which saves ${timeText(time - best.time)}`;
   return `With ${changeName(best)}, it ${result}.`;
+}
+
+/** Names the resource that shortens the steps most, if it halves them. */
+function shortestStepsText(explanation: TrainingExplanation): string {
+  const paceOf = ({ time, steps }: TrainingOutcome): number => Number(time) / steps;
+  const [best] = explanation.changes
+    .filter((change) => change.kind === 'resource' && change.time && 2 * paceOf(change) <= paceOf(explanation))
+    .sort((a, b) => paceOf(a) - paceOf(b));
+  return best ? `, although ${changeName(best)} shortens them to ${timeText(paceOf(best))}` : '';
 }
 
 function learningText(explanation: TrainingExplanation): string {
@@ -129,7 +138,7 @@ export function gapText(first: NamedTraining, second: NamedTraining): string {
     .flatMap((change) => (change.list ? (appliedToBoth(change, slow, fast) ?? []) : []))
     .sort((a, b) => b.removed - a.removed)
     .at(0);
-  return best && best.removed >= 0.5 ? best.text : 'No change that was tried removes half of the gap.';
+  return best && best.removed >= 0.5 ? best.text : 'No change that was tried explains half of the gap.';
 }
 
 function timeScore({ time, runs }: TrainingOutcome): Score {
@@ -146,7 +155,8 @@ function appliedToBoth(change: TrainingChange, slow: NamedTraining, fast: NamedT
   const timeOf = ({ runs }: TrainingOutcome): number =>
     sampleMean(runs.filter(({ seed }) => seeds.includes(seed)).map(({ time }) => Number(time)));
   const gap = timeOf(slow) - timeOf(fast);
-  if (gap <= 0) return undefined;
+  // A change that speeds up both by the same factor says nothing about their difference.
+  if (gap <= 0 || areEqual(timeOf(change) / timeOf(other), timeOf(slow) / timeOf(fast))) return undefined;
   const removed = 1 - (timeOf(change) - timeOf(other)) / gap;
   const times = `${timeText(timeOf(change))} against ${timeText(timeOf(other))}`;
   const seed =

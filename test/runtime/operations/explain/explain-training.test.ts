@@ -201,3 +201,27 @@ describe('the answer of a training', () => {
     assert.doesNotMatch(await notesOn('ring'), /more neighbours/);
   });
 });
+
+describe('the findings of a training', () => {
+  it('include a learning rate that is far too small, although the loss hardly changes', async () => {
+    const found = await explained(`${BOWL} with sgd(0.002) for 20 steps`);
+    assert.deepEqual(listed(found, 'learning').map(changeName), ['`lr: 0.005`']);
+  });
+
+  it('name what shortens the steps of a run that misses its target', async () => {
+    const found = await explained(`${BOWL} with sgd(0.002) ${TEAM}) ${WAN} until loss <= 0.001 within 5 steps`);
+    assert.deepEqual(listed(found, 'faster'), []);
+    assert.match(trainingText(found), /although `latency: 0 s` shortens them to 10 ms/);
+  });
+
+  it('do not blame a straggler that slows two points by the same factor', async () => {
+    const point = async (name: string) => ({
+      name,
+      ...(await explained(
+        `${BOWL} with sgd(0.5) across workers(4, computeTime: ${name}, stragglers: 1, slowdown: 3) for 5 steps`,
+      )),
+    });
+    const text = trainingComparison(await point('10 ms'), await point('40 ms'));
+    assert.match(text, /4 times as long.*No change that was tried explains/);
+  });
+});
