@@ -5,7 +5,7 @@ import { hasSeeds } from '../../runtime/charts/tables/seed-means.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
 import { element } from './element.ts';
 import type { CollectiveHost, CollectiveView } from './explanation/collective-view.ts';
-import { loadExplanationViews } from './explanation/load-explanation-views.ts';
+import { type Factories, loadExplanationViews } from './explanation/load-explanation-views.ts';
 import type { OpenedPoint } from './explanation/opened-point.ts';
 import type { TrainingView } from './explanation/training-view.ts';
 import { keepUnits } from './keep-units.ts';
@@ -15,8 +15,7 @@ import { createPointRequests, type PointRequests } from './point-requests.ts';
 import { differenceOfReplay } from './replay-difference.ts';
 import { followSelectionKeys } from './selection-keys.ts';
 import { placeOfRow, type Row } from './table/row-of-point.ts';
-import { createTimelineChart, type TimelineChart } from './timeline/timeline-chart.ts';
-import { createTrainingTimeline } from './timeline/training-timeline.ts';
+import type { TimelineChart } from './timeline/timeline-chart.ts';
 
 export interface PointView {
   readonly element: HTMLElement;
@@ -29,6 +28,10 @@ export interface PointView {
   showDetails(row: Row, details: PointDetails): void;
   restyle(): void;
 }
+
+type CreateTimeline = (views: Factories) => Pick<TimelineChart, 'element' | 'restyle'>;
+
+const NOT_LOADED = 'The view of this point could not be loaded. Open it again.';
 
 export function createPointView(post: (message: FromPanel) => void): PointView {
   const heading = element('h2');
@@ -76,6 +79,8 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   let isGrowing = false;
   let nextReplay: Replay = 'ifQuick';
   let timeline: Pick<TimelineChart, 'element' | 'restyle'> | undefined;
+  /** The timeline that waits for its script. */
+  let pending: CreateTimeline | undefined;
   save.title = 'Save the messages as a trace for Perfetto or as XML for MSCCL';
   save.addEventListener('click', () => axes && post({ type: 'savePoint', axes }));
   debug.addEventListener('click', () => axes && post({ type: 'debugPoint', axes }));
@@ -102,6 +107,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     opened = undefined;
     curves.show([]);
     timeline = undefined;
+    pending = undefined;
     title.textContent = '';
     save.hidden = replay.hidden = true;
     explanation.replaceChildren();
@@ -180,14 +186,23 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     } else if (details.kind === 'timeline') {
       title.textContent = keepUnits(details.title);
       save.hidden = details.bars.name !== undefined;
-      if (details.nMessages === undefined) {
-        timeline = createTimelineChart(details);
-        content.replaceChildren(timeline.element);
-      } else void drawCollective(details);
+      if (details.nMessages === undefined) void drawTimeline((views) => views.createTimelineChart(details));
+      else void drawCollective(details);
     } else if (details.kind === 'problem') {
       if (details.isCollective) void drawCollective(details);
       else message.textContent = details.message;
     } else if (details.kind === 'training') drawTraining(details);
+  }
+
+  async function drawTimeline(create: CreateTimeline): Promise<void> {
+    const reveals = shouldReveal;
+    pending = create;
+    const views = await loadExplanationViews();
+    if (pending !== create) return;
+    if (!views) return say(NOT_LOADED);
+    timeline = create(views);
+    content.replaceChildren(timeline.element);
+    if (reveals) root.scrollIntoView({ block: 'start' });
   }
 
   async function drawCollective(details: PointDetails): Promise<void> {
@@ -196,7 +211,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     opened = point;
     const views = await loadExplanationViews();
     if (opened !== point) return;
-    if (!views) return say('The view of this point could not be loaded. Open it again.');
+    if (!views) return say(NOT_LOADED);
     collective ??= views.createCollectiveView(host);
     timeline = collective;
     content.replaceChildren(collective.element);
@@ -228,11 +243,12 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     if (canReplay)
       offerReplay(charts.some(({ x }) => x.label === 'wallClock') ? 'Timeline' : 'More metrics', 'ifQuick');
     if (!timelines) return;
-    timeline = createTrainingTimeline(timelines, {
-      onReveal: (line) => post({ type: 'reveal', line }),
-      onSave: () => axes && post({ type: 'savePoint', axes, format: 'trace' }),
-    });
-    content.replaceChildren(timeline.element);
+    void drawTimeline((views) =>
+      views.createTrainingTimeline(timelines, {
+        onReveal: (line) => post({ type: 'reveal', line }),
+        onSave: () => axes && post({ type: 'savePoint', axes, format: 'trace' }),
+      }),
+    );
   }
 
   function answer(details: PointDetails): void {

@@ -2,7 +2,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { lateModules } from './late-modules.mjs';
 import { latePackages } from './late-packages.mjs';
-import { unusedScales } from './unused-scales.mjs';
 
 const common = {
   bundle: true,
@@ -246,7 +245,6 @@ ${compiled(LIBRARY, 'process.argv[2]', "'extend'")}.commandLine(__dirname);`),
     ...common,
     platform: 'browser',
     format: 'iife',
-    plugins: [unusedScales],
     // The style sheet is a second entry: webview.css beside webview.js.
     entryPoints: [
       { in: 'client/webview/main.ts', out: 'webview' },

@@ -1,9 +1,14 @@
-/** Loads the views of explanations on demand, so that their code does not delay the first chart. */
+/** Loads the views of explanations and timelines on demand, so that their code does not delay the first chart. */
+
 import { element } from '../element.ts';
+import type { createTimelineChart } from '../timeline/timeline-chart.ts';
+import type { createTrainingTimeline } from '../timeline/training-timeline.ts';
 import type { createCollectiveView } from './collective-view.ts';
 import type { createTrainingView } from './training-view.ts';
 
-interface Factories {
+export interface Factories {
+  readonly createTimelineChart: typeof createTimelineChart;
+  readonly createTrainingTimeline: typeof createTrainingTimeline;
   readonly createCollectiveView: typeof createCollectiveView;
   readonly createTrainingView: typeof createTrainingView;
 }
