@@ -1,7 +1,7 @@
 /** `Syncline: Export Method to PyTorch`: writes the method of an experiment as a Python file beside its source. */
 import * as vscode from 'vscode';
 import { EXPORT_REQUEST, type ExportAnswer, type ExportQuestion } from '../runtime/api/export-request.ts';
-import { readTemplates } from '../runtime/base/files/python-templates.ts';
+import { readTemplates, SUPPORT_PACKAGE } from '../runtime/base/files/python-templates.ts';
 import type { SynclineLanguage } from './language-client.ts';
 import { isPlanned, planText } from './runs/plan-text.ts';
 import { chooseExperiment, currentFile, uriArgument } from './runs/run-target.ts';
@@ -27,7 +27,7 @@ export const registerExportMethod = (language: SynclineLanguage, extension: vsco
       uri: String(uri),
       experiment,
       method: nameOf(target) ?? 'method.py',
-      templates: await readTemplates((template) => textOf(extension, `pytorch/${template}`)),
+      templates: await readTemplates((template) => textOf(extension, packagedPath(template))),
     };
     let answer = await language.ask<ExportAnswer>(EXPORT_REQUEST, {
       ...question,
@@ -72,3 +72,7 @@ async function show(
     : vscode.workspace.openTextDocument({ language: 'python', content }));
   return vscode.window.showTextDocument(document, { viewColumn, preview: false });
 }
+
+/** Relative to `templates`. The package has the support modules only once, beside the server of PyTorch models. */
+const packagedPath = (template: string): string =>
+  template.startsWith(`${SUPPORT_PACKAGE}/`) ? `../dist/${template}` : `pytorch/${template}`;

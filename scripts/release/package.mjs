@@ -24,8 +24,14 @@ buildForPackages();
 rmSync(folder, { recursive: true, force: true });
 
 for (const wanted of ['dist', folder]) mkdirSync(wanted, { recursive: true });
-// These experiments download their data into a clone.
-const omitted = ['examples/papers', 'examples/full-size'].map(path.normalize);
+const omitted = [
+  // These experiments download their data into a clone, and the tests need one too.
+  'examples/papers',
+  'examples/full-size',
+  'examples/plugins/test',
+  // The extension reads the copy in dist.
+  'templates/pytorch/syncline_torch',
+].map(path.normalize);
 // `npm run editor` records its runs among the examples.
 const filter = (file) => !omitted.includes(path.normalize(file)) && path.basename(file) !== '.syncline-runs';
 for (const file of allowedFiles('.vscodeignore'))
