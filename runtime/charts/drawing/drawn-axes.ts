@@ -9,7 +9,7 @@ import { distinctLabels } from '../../base/units/distinct-digits.ts';
 import { formatQuantity, shownUnit } from '../../base/units/format.ts';
 import { FORMS } from './chart-forms.ts';
 import { isDrawn, isOmitted, logEnds, zeroEdge } from './log-scale.ts';
-import { shortLabels } from './short-labels.ts';
+import { shortValues } from './short-labels.ts';
 
 export interface DrawnAxes {
   /** Positions in order if they are labels or groups; `undefined` if the x axis has a scale. */
@@ -64,7 +64,7 @@ function workedOut(model: SeriesChartModel): DrawnAxes {
   const xFormat = axisFormat(x, along.values);
   const yFormat = axisFormat(y, heights.map(up.place));
   const texts = distinctLabels(groups ?? [], shownUnit(x));
-  const labels = new Map(shortLabels(texts).map((label, i) => [groups?.[i], label]));
+  const labels = new Map(shortValues(texts).map((label, i) => [groups?.[i], label]));
   return {
     groups,
     labelOf: (group) => labels.get(group) ?? groupLabel(group, shownUnit(x)),

@@ -21,6 +21,10 @@ export function shortLabels(names: readonly string[]): readonly string[] {
   return new Set(labels).size === new Set(names).size ? labels : names;
 }
 
+/** The same for the values of one axis. A text such as `GPUs 0, 1 and 2` lists no axes, and stays whole. */
+export const shortValues = (values: readonly string[]): readonly string[] =>
+  values.some((value) => /\(| = /.test(value)) ? shortLabels(values) : values;
+
 /** The parts of the names, by axis; `undefined` if the names have different numbers of parts. */
 export function columnsOf(names: readonly string[]): readonly (readonly string[])[] | undefined {
   const rows = names.map(partsOf);
@@ -118,7 +122,7 @@ export function valueHeadings(
     return `${axis.unit === '' ? `${axis.label} = ` : ''}${formatQuantity(value, shownUnit(axis))}`;
   });
   const names = texts.map((text) => FILE_NAME.exec(text)?.[1] ?? text);
-  return shortLabels(new Set(names).size === new Set(texts).size ? names : texts);
+  return shortValues(new Set(names).size === new Set(texts).size ? names : texts);
 }
 
 /** A relative path, alone or as the only argument of a kind. */

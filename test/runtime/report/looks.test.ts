@@ -108,6 +108,17 @@ describe('a candidate', () => {
     }
   });
 
+  it('keeps a name with commas whole', async () => {
+    const { charts } = await reportOf(
+      'train quadratic([1]) with sgd(lr) for 3 steps',
+      'vary (name, lr) = [("ours, slow", 0.1), ("ours, fast", 0.2)]',
+    );
+    assert.deepEqual(
+      seriesLegend(charts[0] as SeriesChartModel).map(({ label }) => label),
+      ['ours, slow', 'ours, fast'],
+    );
+  });
+
   it('keeps its colour as a bar, and other series avoid it', async () => {
     const { charts } = await reportOf(
       'allreduce size on ring(4, bandwidth: 1 GB/s) using alg',
