@@ -77,9 +77,9 @@ describe('syncline report', () => {
       const bare = await reports(`${RELEASED}/run-all.jsonl`);
       assert.match(bare.stderr, /add --from FILE.syncline/);
       for (const [r, { rows, charts, expectations }] of old.entries()) {
-        // Version 0.1.0 did not state which values of an axis are better, and stored no sentences.
+        // Version 0.1.0 did not state which values of an axis are better, and stored no sentences and looks.
         const drawn = JSON.stringify(whole.found[r].charts, (key, value) =>
-          key === 'better' || key === 'sentences' ? undefined : value,
+          ['better', 'sentences', 'axes', 'look', 'draw'].includes(key) ? undefined : value,
         );
         if (charts.length > 0) assert.deepEqual(JSON.parse(drawn), charts);
         // The message contains the measured value and the value that it was compared with.

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
@@ -323,6 +323,8 @@ describe('the table of runs', () => {
     await frameWith('text=/localSgd reaches a loss of .* first, .*one seed/');
     await workbench.shoot('verdict');
     await run(overNetwork('2 ms'));
+    await frameWith('text=earlier run');
+    await workbench.shoot('verdict-earlier');
     await workbench.command('Syncline: Show Table of Runs');
     await findTable();
     await table.getByLabel('Filter').fill('overNetwork');
@@ -332,7 +334,19 @@ describe('the table of runs', () => {
     await table.getByLabel('Select all').check();
     await workbench.shoot('verdict-table');
     await press('Compare');
-    await frameWith('text=/the total time falls from .* Now topK reaches .* instead of localSgd/');
+    const compared = await frameWith('text=/the total time falls from .* Now topK reaches .* instead of localSgd/');
     await workbench.shoot('verdict-compared');
+
+    const chart = compared.locator('.charts > .chart').first();
+    const labels = await chart.locator('.legend-item').allTextContents();
+    assert.equal(labels.filter((label) => /^topK \(.*ms\)$/.test(label)).length, 2, String(labels));
+    await chart.getByRole('button', { name: /^Save/ }).click();
+    for (const choice of [/SVG/, /one column/i])
+      await page.locator('.quick-input-widget:visible .monaco-list-row', { hasText: choice }).first().click();
+    const box = page.locator('.quick-input-widget input.input');
+    const file = await until('the dialog names the file', async () => /^.*\.svg$/.exec(await box.inputValue())?.[0]);
+    await box.press('Enter');
+    const figure = await until('the figure is saved', () => (existsSync(file) && readFileSync(file, 'utf8')) || false);
+    for (const label of labels) assert.ok(figure.includes(label), label);
   });
 });

@@ -143,8 +143,8 @@ function checkParam(name: string, param: Param, place: number, category: Categor
   if (optional && param.default !== undefined)
     return `\`${name}\` is optional and has a default: remove one of the two`;
   if (param.doc.trim() === '') return `the parameter \`${name}\` needs a \`doc\` that says what it means`;
-  // Parameters with a default are given by name.
-  if (list && place > 0 && !isOfChart && param.default === undefined)
+  // Optional parameters, and those with a default, are given by name.
+  if (list && place > 0 && !isOfChart && !optional && param.default === undefined)
     return `the list \`${name}\` must be the first parameter, because it takes the positional arguments`;
   if (kind === 'choice' && Object.keys(choices ?? {}).length < 2) return `\`${name}\` needs at least two \`choices\``;
   if (kind === 'kind' && of === undefined) return `\`${name}\` must say in \`of\` which category it takes`;

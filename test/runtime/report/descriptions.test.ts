@@ -33,7 +33,7 @@ const FOLDED: readonly (readonly [RegExp, ...string[]])[] = [
   [/torus routing/, 'allreduce 1 MiB on torus(4, 4, bandwidth: 1 GB/s) using direct'],
   [
     /busiest link.* with .* at seed/,
-    'train quadratic([1]) with sgd(lr) across workers(2) on switched(2, bandwidth: 1 GB/s) using ring for 2 steps',
+    'train quadratic([1]) with sgd(lr) across workers(2, gradient: 1 MB) on switched(2, bandwidth: 1 GB/s) using ring for 2 steps',
     'vary lr = [0.1, 0.2]',
     'repeat 2',
   ],
