@@ -44,6 +44,8 @@ export function decideDrawing(chart: Chart, experiment: Experiment, results: Res
     if (!chart.drawsCurves && joinsSweep(chart, experiment, results)) return { chart: drawnAs('final') };
   }
   const ofCurves = drawnAs('curves');
+  // Running trials are added to the chart before any run has ended.
+  if (results.nFinished === 0) return { chart: ofCurves };
   const { lacking, changes } = storedCurvesOf(ofCurves, experiment, results);
   if (!lacking) return { chart: changes ? ofCurves : drawnAs('final') };
   return {
