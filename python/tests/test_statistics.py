@@ -21,7 +21,7 @@ import pandas as pd
 
 COMMAND = shlex.split(os.environ.get("SYNCLINE_COMMAND", "")) or [sys.executable, "-m", "syncline"]
 STUDENT = {1: 0.0, 2: 12.706204736175, 3: 4.302652729749, 4: 3.182446305284, 5: 2.776445105198}
-UNITS = {"": 1, "s": 1, "ms": 1e-3, "us": 1e-6, "µs": 1e-6, "B": 1, "KiB": 2**10, "MiB": 2**20}
+UNITS = {"": 1, "s": 1, "ms": 1e-3, "us": 1e-6, "µs": 1e-6, "B": 1, "kB": 1e3, "MB": 1e6, "KiB": 2**10, "MiB": 2**20}
 AXES = ["name", "h", "lr"]
 PROGRESS = ["step", "epochs", "wallClock", "communicationRounds", "bytesUploaded"]
 UNEVEN = """optimizer uneven(lr: positive, p: real) {
