@@ -79,7 +79,9 @@ function factsOf(
   const facts = new Map<string, unknown>();
   function add(path: string, value: unknown): void {
     if (typeof value === 'object' && value !== null) {
-      for (const [key, part] of Object.entries(value)) add(`${path} ${key}`, part);
+      // The axis values of a series are compared by position, because an axis can be renamed.
+      const parts = path.endsWith(' axes') ? Object.values(value) : value;
+      for (const [key, part] of Object.entries(parts)) add(`${path} ${key}`, part);
     } else if (value !== undefined && (typeof value !== 'string' || /^direction| (better|outcome|scale)$/.test(path))) {
       facts.set(path, value);
     }

@@ -19,6 +19,16 @@ describe('the data of a training', () => {
       problem b = softmaxRegression(fromCsv("./xyz.csv", label: "z"))
     `));
 
+  it('get warnings of a missing header, an id and a missing intercept', () =>
+    expectIssues(`
+      problem a = softmaxRegression(fromCsv("./headless.csv"))
+                                    ^^^^^^^^^^^^^^^^^^^^^^^^^ warning dataset/header
+      problem b = leastSquares(fromCsv("./rents.csv", label: "rent"), intercept: true)
+                               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning dataset/identifier
+      problem c = leastSquares(fromCsv("./rents.csv", label: "rent", omit: ["Id"]))
+                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning problem/intercept
+    `));
+
   it('have their labels in the column with a usual name', () => {
     const labelOf = (head: string) =>
       samplesIn({ file: `${head}\n1,0,1\n2,1,3\n`, label: '', standardized: true }).label;

@@ -348,5 +348,11 @@ describe('the table of runs', () => {
     await box.press('Enter');
     const figure = await until('the figure is saved', () => (existsSync(file) && readFileSync(file, 'utf8')) || false);
     for (const label of labels) assert.ok(figure.includes(label), label);
+    if (!TAKES_SHOTS) return;
+    await workbench.command('View: Toggle Panel Visibility');
+    await workbench.setTheme('Light Modern');
+    await chart.evaluate((node) => node.scrollIntoView());
+    await workbench.shoot('verdict-compared-light');
+    await workbench.setTheme('Dark Modern');
   });
 });

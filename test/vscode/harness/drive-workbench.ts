@@ -42,7 +42,11 @@ export function createWorkbench(page: Page): Workbench {
       hasText: new RegExp(`Ln ${place.line}, Col ${place.column}\\s*$`),
     });
     await until(`the cursor is behind ${text}`, async (nTries) => {
-      if (nTries > 0) await focusEditorWith(page, text, line);
+      if (nTries > 0) {
+        // A panel can become the active group while the editor still has the focus of the page.
+        await page.keyboard.press('Control+1');
+        await focusEditorWith(page, text, line);
+      }
       const keys = [...Array(place.line - 1).fill('ArrowDown'), ...Array(place.column - 1).fill('ArrowRight')];
       await page.keyboard.press('Control+Home');
       // All at once, so that the window does not draw a frame for each key.
