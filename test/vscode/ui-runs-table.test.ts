@@ -354,5 +354,6 @@ describe('the table of runs', () => {
     await chart.evaluate((node) => node.scrollIntoView());
     await workbench.shoot('verdict-compared-light');
     await workbench.setTheme('Dark Modern');
+    await workbench.command('View: Toggle Panel Visibility');
   });
 });
