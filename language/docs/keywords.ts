@@ -267,6 +267,12 @@ export const INNER_WORDS: readonly KeywordDoc[] = [
     example: 'train target with slow until error < 1e-3 within 10_000 steps',
   },
   {
+    word: 'every',
+    summary:
+      'The interval at which `until` tests its condition, to save measurements. The last step of the run is also tested.',
+    example: 'train target with slow until error < 1e-3 every 20 steps within 10_000 steps',
+  },
+  {
     word: 'within',
     summary:
       'The budget of a run, in the units of `for`; the budget of a search; or the tolerance of an equation in `expect`.',

@@ -52,6 +52,7 @@ export const MESSAGE_SIZE: Param = { kind: 'bytes', doc: '', min: 1, suggestions
 /** The numbers after `for` and `within`. */
 export const STEP_COUNT = { type: PURE_NUMBER, what: 'the number of steps' } as const satisfies Expectation;
 export const STEP_LIMIT = { type: PURE_NUMBER, what: 'the largest number of steps' } as const satisfies Expectation;
+export const TEST_INTERVAL = { type: PURE_NUMBER, what: 'the interval of `every`' } as const satisfies Expectation;
 
 export const EPOCH_COUNT = {
   type: PURE_NUMBER,
@@ -190,6 +191,7 @@ function expectedInTraining(node: ast.Expression, operation: ast.Train): Expecta
   if (node === operation.topology) return { type: kindType('topology'), what: '`on`' };
   if (node === operation.algorithm) return { type: kindType('algorithm'), what: '`using`' };
   if (node === operation.until) return { type: BOOLEAN, what: '`until`' };
+  if (node === operation.interval) return TEST_INTERVAL;
   if (operation.inEpochs) return EPOCH_COUNT;
   if (operation.inRounds) return ROUND_COUNT;
   // Without a word after it, the amount can be a time or a size.

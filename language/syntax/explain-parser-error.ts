@@ -119,6 +119,7 @@ const WORD_OPERATORS = [
   'across',
   'for',
   'until',
+  'every',
   'within',
   'steps',
   'from',

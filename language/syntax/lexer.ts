@@ -18,7 +18,7 @@ const BEFORE = new Set(['(', '[', ',', ':']);
 const BEHIND = new Set([')', ']', ',', ':']);
 const COMPARISONS = new Set(['==', '!=']);
 /** What may follow a compared value on the same line. */
-const GOES_ON = new Set([...BEHIND, 'and', 'or', 'where', 'then', 'within', 'significantly', '}']);
+const GOES_ON = new Set([...BEHIND, 'and', 'or', 'where', 'then', 'every', 'within', 'significantly', '}']);
 /** Optional last words of statements in bodies, which would otherwise consume the target of the next assignment. */
 const LAST_WORDS = new Set(['maximizes', 'reduces', 'wraps', 'break']);
 const AFTER_TARGET = new Set(['=', '[']);

@@ -102,7 +102,7 @@ const OPERATIONS: { readonly [O in Operation]: OperationRecord<Extract<Planned, 
     mayUseSymmetry: false,
     parts: ({ problem, optimizer, workers, topology, algorithm, engine, overlap, stop }) => [
       ...[problem, optimizer, workers, topology, algorithm, engine, overlap],
-      ...(stop.form === 'until' ? [stop.condition, stop.within] : []),
+      ...(stop.form === 'until' ? [stop.condition, stop.within, stop.every] : []),
       'count' in stop ? stop.count : stop.budget?.amount,
     ],
     until: ({ stop }) => (stop.form === 'until' ? stop.condition : undefined),

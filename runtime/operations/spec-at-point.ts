@@ -136,7 +136,10 @@ function stopAt(stop: Stop, scope: PointScope, names: NamesOfPoint): TrainSpec['
   if (stop.form === 'budget') return { maxSteps: MOST_STEPS, until: null, budget: budgetAt(stop.budget, scope) };
   const maxSteps = stop.within ? asNumber(evaluate(stop.within, scope), 'within') : MOST_STEPS;
   const until = bindCondition(stop.condition, scope, names);
-  return { maxSteps, until, ...(stop.budget && { budget: budgetAt(stop.budget, scope) }) };
+  const every = stop.every ? asNumber(evaluate(stop.every, scope), 'every') : 1;
+  if (!Number.isSafeInteger(every) || every < 1)
+    throw new EvaluationError(`expected a positive integer number of steps after \`every\`, found ${every}`);
+  return { maxSteps, until, ...(stop.budget && { budget: budgetAt(stop.budget, scope) }), ...(every > 1 && { every }) };
 }
 
 function budgetAt({ axis, amount: expr }: Progress<Expr>, scope: PointScope): Progress {

@@ -101,7 +101,7 @@ const WITH_CLAUSES: readonly string[] = [
   'Goal',
   'RunCollective',
 ];
-const CLAUSES: readonly string[] = ['with', 'across', 'on', 'using', 'for', 'until', 'within', 'where', 'to'];
+const CLAUSES: readonly string[] = ['with', 'across', 'on', 'using', 'for', 'until', 'every', 'within', 'where', 'to'];
 
 const OPENING: readonly string[] = ['(', '['];
 const CLOSING: readonly string[] = [')', ']'];

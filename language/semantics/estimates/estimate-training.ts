@@ -104,7 +104,9 @@ export function trainingSeconds(
   const perStep = knownSteps(catalog, [...parts, nWorkers, nSteps], ofStep, parts[1]?.body);
   // Without `historyWork`, the history takes at most a twentieth of the time.
   const ofHistory = facts.historyWork && nSteps > 0 ? nSteps / historyStride(facts, nWorkers, nSteps) : 0;
-  const nMeasured = 1 + (stop.form === 'until' ? nSteps : trace ? nSteps / trace.every : ofHistory);
+  const interval = stop.form === 'until' && stop.every ? Number(evaluate(stop.every, scope)) : 1;
+  const nTested = nSteps / Math.max(1, Math.min(interval, trace?.every ?? interval));
+  const nMeasured = 1 + (stop.form === 'until' ? nTested : trace ? nSteps / trace.every : ofHistory);
   const once = (run.workers ? nWorkers * PER_WORKER : 0) + (ofOptimizer?.runWork?.(facts) ?? 0) * PER_MULTIPLICATION;
   return once + nSteps * perStep + nMeasured * measureSeconds(facts, ofOptimizer, nWorkers);
 }

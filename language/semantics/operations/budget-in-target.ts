@@ -8,12 +8,13 @@ import { resolveName } from '../names/resolve.ts';
 const AXIS_OF_METRIC: Readonly<Record<string, ProgressAxis>> = { steps: 'step', elapsedTime: 'wallClock' };
 
 export function checkBudgetInTarget(line: ast.Train, context: Context): void {
-  const { until, limit } = line;
+  const { until, interval, limit } = line;
   const parts = until ? alternativesOf(until).map((node) => ({ node, budget: budgetIn(node, context) })) : [];
   const found = parts.find(({ budget }) => budget);
   if (!until || !found || parts.every(({ budget }) => budget)) return;
   const target = parts.flatMap((part) => (part === found ? [] : sourceText(part.node))).join(' or ');
-  const text = `until ${target} within ${found.budget}`;
+  const every = interval ? ` every ${sourceText(interval)} steps` : '';
+  const text = `until ${target}${every} within ${found.budget}`;
   const message = `a run that meets \`${sourceText(found.node)}\` counts as having reached its target`;
   const hint = `write \`${text}\`, so that it has missed the target`;
   // The fix also replaces the old limit and its word, so the issue reaches to the end of the line.
@@ -21,7 +22,7 @@ export function checkBudgetInTarget(line: ast.Train, context: Context): void {
   context.report({
     ...warning('train/budget-as-target', message, hint),
     fixes: [replaceBy(text.slice('until '.length))],
-    spot: limit ? { node: line, from } : { node: until },
+    spot: limit || interval ? { node: line, from } : { node: until },
   });
 }
 

@@ -28,7 +28,7 @@ import { settingIn } from '../lines/setting-in.ts';
 import { checkSteps } from '../steps/check-steps.ts';
 import { withDefaultLengths } from '../usage/default-length.ts';
 import { findOmittedLength } from '../usage/omitted-length.ts';
-import { BUDGET, checkAmount, MOST_STEPS, STEPS } from '../values/check-amount.ts';
+import { BUDGET, checkAmount, INTERVAL, MOST_STEPS, STEPS } from '../values/check-amount.ts';
 import { combinations, oncePerValues, type Pick, picksOf, scopeOf, type Varied, valueAt } from '../values/picks.ts';
 import { checkBodies } from './check-bodies.ts';
 import { checkCheckpoints } from './check-checkpoints.ts';
@@ -64,6 +64,8 @@ export function checkTraining(
     checkAmount({ node: operation.count, expr: stop.count }, EPOCH_COUNT, varied, columns, context);
   if (stop.form === 'until' && stop.within && operation.limit)
     checkAmount({ node: operation.limit, expr: stop.within }, MOST_STEPS, varied, columns, context);
+  if (stop.form === 'until' && stop.every && operation.interval)
+    checkAmount({ node: operation.interval, expr: stop.every }, INTERVAL, varied, columns, context);
   const [budget, written] = [budgetOf(stop), operation.count ?? operation.limit];
   if (budget && written) checkAmount({ node: written, expr: budget.amount }, BUDGET, varied, columns, context);
   checkEngine(operation, run.engine, varied, columns, context);

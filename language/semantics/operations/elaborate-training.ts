@@ -1,6 +1,6 @@
 /**
  * Elaborates `train PROBLEM with OPTIMIZER [across WORKERS] [on TOPOLOGY [using ALGORITHM]] for BUDGET | until
- * CONDITION [within BUDGET]`.
+ * CONDITION [every N steps] [within BUDGET]`.
  */
 
 import type { Expr } from '../../../runtime/api/expr.ts';
@@ -69,10 +69,12 @@ function elaborateStop(node: ast.Train, context: Context): Stop | undefined {
   if (node.until) {
     const { expr: condition } = elaborateInPlace(node.until, { ...context, phase: 'step' });
     const budget = node.limit ? elaborateBudget(node.limit, node, context) : null;
-    if (!condition || budget === undefined) return undefined;
+    const every = node.interval ? elaborateCount(node.interval, context) : null;
+    if (!condition || budget === undefined || every === undefined) return undefined;
     checkBudgetInTarget(node, context);
-    if (budget && budget.axis !== 'step') return { form: 'until', condition, within: null, budget };
-    return { form: 'until', condition, within: budget?.amount ?? null };
+    if (budget && budget.axis !== 'step')
+      return { form: 'until', condition, within: null, budget, ...(every && { every }) };
+    return { form: 'until', condition, within: budget?.amount ?? null, ...(every && { every }) };
   }
   // The parser has reported an unfinished line.
   if (!node.problem || !node.optimizer || isUnfinished(node)) return undefined;

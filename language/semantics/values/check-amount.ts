@@ -9,7 +9,7 @@ import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { namesRead } from '../../../runtime/base/expr/walk.ts';
 import type * as ast from '../../generated/ast.ts';
 import { type Context, constantOf } from '../context.ts';
-import { STEP_COUNT, STEP_LIMIT } from '../expectation.ts';
+import { STEP_COUNT, STEP_LIMIT, TEST_INTERVAL } from '../expectation.ts';
 import { settingIn } from '../lines/setting-in.ts';
 import { type Part, placed, reportFindings } from '../operations/findings-at-points.ts';
 import { picksOf, type Varied, valueAt } from './picks.ts';
@@ -23,6 +23,7 @@ export interface Amount {
 const FROM_ONE: Param = { kind: 'count', doc: '', min: 1 };
 export const STEPS: Amount = { what: STEP_COUNT.what, param: FROM_ONE };
 export const MOST_STEPS: Amount = { what: STEP_LIMIT.what, param: FROM_ONE };
+export const INTERVAL: Amount = { what: TEST_INTERVAL.what, param: FROM_ONE };
 export const BUDGET: Amount = { what: 'the budget', param: { kind: 'positive', doc: '' } };
 
 /** Checks lines such as `imbalance`. */

@@ -1,6 +1,7 @@
 /** Ends a run of a search at its limit, and keeps the values that it had at the rungs of successive halving. */
 import type { Metrics, RunLimit } from '../../api/run.ts';
 import { asNumber, EMPTY_SCOPE, EvaluationError, evaluate } from '../../base/expr/evaluate.ts';
+import { namesIn } from '../../base/expr/walk.ts';
 import type { Pruner } from '../../training/loop/train.ts';
 
 /** `null` if the goal has no finite value with these metrics. */
@@ -18,6 +19,7 @@ export function createPruner(limit: RunLimit): Pruner {
   const { most, rungs } = limit;
   if (!rungs) {
     return {
+      reads: namesIn(limit.goal),
       after: (step) => step + 1,
       stops: (metrics) => (goalOf(limit, metrics) ?? 0) > (most ?? Number.POSITIVE_INFINITY),
     };

@@ -38,17 +38,17 @@ export function sparseStrideOf(stride: number, nSteps: number, isEstimate: boole
 }
 
 /**
- * The first stride of a course that is only kept from step `keptFrom` on. A run that is measured at every step doubles
+ * The first stride of a course that is only kept from step `keptFrom` on. A run that is measured at an interval anyway doubles
  * its stride as it goes, so its final samples are the same for any `keptFrom`.
  */
 export function firstStride(
   { facts, nWorkers }: Training,
   nSteps: number,
-  isAlwaysMeasured: boolean,
+  measuredEvery: number | undefined,
   keptFrom: number,
 ): number {
-  if (!isAlwaysMeasured) return historyStride(facts, nWorkers, nSteps);
-  return 2 ** Math.max(0, Math.floor(Math.log2(keptFrom / MOST_SAMPLES)));
+  if (!measuredEvery) return historyStride(facts, nWorkers, nSteps);
+  return measuredEvery * 2 ** Math.max(0, Math.floor(Math.log2(keptFrom / measuredEvery / MOST_SAMPLES)));
 }
 
 /** Steps that are assumed for a budget before the first one has shown its cost. */

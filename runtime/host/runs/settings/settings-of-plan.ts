@@ -190,8 +190,9 @@ function entriesOfSpec(spec: SpecContent, hashes: Map<string, string>): readonly
     add(name, part, takes ? unitOfParam(takes) : UNITS[name], takes);
   }
   if (!stop) return entries;
-  const { maxSteps, until, epochs, budget } = stop;
+  const { maxSteps, until, epochs, budget, every } = stop;
   if (until) entries.push(textEntry('until', printCondition(until), until));
+  add('every', every);
   if (maxSteps !== MOST_STEPS || !(until || epochs || budget)) add(until ? 'within' : 'steps', maxSteps);
   add('epochs', epochs);
   if (budget) add(`${budget.axis}Budget`, budget.amount, PROGRESS_AXES[budget.axis].unit);

@@ -58,7 +58,7 @@ function partByPoint(spec: TrainSpec, variants: readonly TrainSpec[], part: (typ
   return expr;
 }
 
-function stopOf({ maxSteps, until, epochs, budget }: TrainSpec['stop']): Stop {
+function stopOf({ maxSteps, until, epochs, budget, every }: TrainSpec['stop']): Stop {
   const limit = budget && { budget: { ...budget, amount: exprOfValue(budget.amount) } };
   if (until)
     return {
@@ -66,6 +66,7 @@ function stopOf({ maxSteps, until, epochs, budget }: TrainSpec['stop']): Stop {
       condition: until,
       within: maxSteps === MOST_STEPS ? null : exprOfValue(maxSteps),
       ...limit,
+      ...(every && { every: exprOfValue(every) }),
     };
   if (limit) return { form: 'budget', ...limit };
   return epochs ? { form: 'epochs', count: exprOfValue(epochs) } : { form: 'steps', count: exprOfValue(maxSteps) };

@@ -34,7 +34,7 @@ export function createAlignedSampler(
   const keep = createStepKeeper(run, options);
   const sampleAt = (step: number): Sample => keep(step)();
   const hasTarget = stop.until !== undefined;
-  const nIntervals = countIntervals(training, hasTarget, options);
+  const nIntervals = countIntervals(training, stop, options);
   const ofGrid =
     budget && createGridSampler(run, createStepKeeper(run, options), { budget, nIntervals, hasTarget, lastSteps });
   const rounds = hasRounds
@@ -78,9 +78,11 @@ const INTERVALS = { trace: 100, course: 50, expensive: 10 } as const;
 /** Measurements are expensive if a course of a hundred steps has a larger stride. */
 const MAX_CHEAP_STRIDE = 10;
 
-function countIntervals({ facts, nWorkers }: Training, hasTarget: boolean, { trace }: TrainOptions): number {
+const testsEachStep = ({ until, every = 1 }: Stop): boolean => until !== undefined && every === 1;
+
+function countIntervals({ facts, nWorkers }: Training, stop: Stop, { trace }: TrainOptions): number {
   const usual = trace ? INTERVALS.trace : INTERVALS.course;
-  if (hasTarget || trace?.every === 1) return usual;
+  if (testsEachStep(stop) || trace?.every === 1) return usual;
   // A PyTorch model has buffers besides its weights, so it cannot be evaluated after a later step.
   if (facts.isExternal) return 0;
   return historyStride(facts, nWorkers, MOST_SAMPLES) > MAX_CHEAP_STRIDE ? INTERVALS.expensive : usual;
@@ -89,10 +91,11 @@ function countIntervals({ facts, nWorkers }: Training, hasTarget: boolean, { tra
 function roundSpacing(training: Training, stop: Stop, { trace }: TrainOptions): Omit<RoundOptions, 'sampleAt'> {
   const { facts, nWorkers, clock } = training;
   return {
-    stride: trace?.every ?? (stop.until ? 1 : historyStride(facts, nWorkers, expectedSteps(training, stop))),
+    stride:
+      trace?.every ?? (stop.until ? (stop.every ?? 1) : historyStride(facts, nWorkers, expectedSteps(training, stop))),
     maxSamples: trace ? Number.POSITIVE_INFINITY : MOST_SAMPLES,
     lastStep(step) {
-      if (stop.until) return step;
+      if (testsEachStep(stop)) return step;
       // Any other budget ends with a round.
       if (stop.budget && stop.budget.axis !== 'wallClock') return stop.steps;
       return expectedSteps(training, stop, step, clock.elapsed());

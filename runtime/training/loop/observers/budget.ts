@@ -4,6 +4,7 @@ import type { TrainingResult } from '../../../api/training.ts';
 import { createBudgetCheck } from '../check-budget.ts';
 import { createProgressLimit, type LastSteps } from '../progress-limit.ts';
 import { NEEDS_REPEAT, type ObservedRun, type Observer } from './observer.ts';
+import type { TargetObserver } from './target.ts';
 
 export interface BudgetObserver extends Observer {
   /** Must be called before any observer sees a step. If the step exceeds the budget, it returns the result of the run. */
@@ -16,12 +17,12 @@ export interface BudgetObserver extends Observer {
 export function observeBudget(
   run: ObservedRun,
   budget: Progress,
-  hasTarget: boolean,
+  target: TargetObserver | undefined,
   lastSteps: LastSteps,
 ): BudgetObserver {
   const limit = createProgressLimit(run.training, budget, lastSteps);
   const { position } = limit;
-  const check = createBudgetCheck(run.training, budget, hasTarget);
+  const check = createBudgetCheck(run.training, budget, target !== undefined);
   /** The result if no later step turns out to fit. */
   let withinBudget: TrainingResult | undefined;
   return {
@@ -40,7 +41,9 @@ export function observeBudget(
     prepare: () => limit.mayBeLast,
     observe(step) {
       if (run.isLast || step !== position.step) return undefined;
-      withinBudget = limit.mayBeLast ? run.endAt({ step, hasArrived: !hasTarget, isAtBudget: true }) : undefined;
+      withinBudget = limit.mayBeLast
+        ? run.endAt({ step, hasArrived: target?.isReachedAtEnd(step) ?? true, isAtBudget: true })
+        : undefined;
       return limit.isLast ? withinBudget : undefined;
     },
     result({ step, metrics }): undefined {

@@ -11,6 +11,8 @@ export interface Observer {
   nextStep(step: number): number;
   /** Called before the measurement, for the last observer first. Returns whether it needs the metrics of this step. */
   prepare(step: number): boolean;
+  /** Called if no observer has asked for the metrics. Returns whether it may end the run here, and so needs them. */
+  mayEnd?(step: number): boolean;
   /** Called after the measurement, if there was one. A returned result ends the run. */
   observe(step: number): TrainingResult | undefined;
   /** Adds the metrics that it defines, and that conditions can read. */
