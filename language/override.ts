@@ -2,6 +2,7 @@
  * Replaces values of constants and axes in the text (`--set name=value`), so that all checks apply to them. Computed
  * columns and axes that vary together cannot be set.
  */
+
 import {
   type AstNode,
   EmptyFileSystem,
@@ -21,10 +22,12 @@ import { code } from './semantics/issues.ts';
 import { itemsOfAxis } from './semantics/lines/axis-items.ts';
 import { nearest } from './semantics/names/nearest.ts';
 import { isCallee } from './semantics/names/resolve.ts';
+import { isWrittenList } from './semantics/values/is-list-value.ts';
 import { explainCharacter } from './syntax/explain-character.ts';
 import { explainParserError } from './syntax/explain-parser-error.ts';
 import { plainNumber } from './syntax/odd-number.ts';
 import type { SyntaxIssue } from './syntax/syntax-spot.ts';
+import { isTupleLine, tupleLineOf } from './syntax/unpacking.ts';
 import { nodesIn } from './syntax/walk-tree.ts';
 
 export interface Setting {
@@ -105,7 +108,7 @@ function editsFor(setting: Setting, model: ast.Model, experiment: string | undef
   const all = model.declarations.filter(ast.isExperiment);
   const chosen = all.filter((candidate) => candidate.name === experiment);
   const lines = (chosen.length > 0 ? chosen : all).flatMap(({ statements }) => statements);
-  const lets = model.declarations.filter(ast.isLetDeclaration);
+  const lets = model.declarations.filter(ast.isLetDeclaration).filter((one) => !isTupleLine(one));
   const varied = lines.filter(ast.isVary);
   const constants = lets.filter((declaration) => declaration.name === name);
   const isText = constants.some((constant) => ast.isText(constant.value)) && lacksQuotes(setting, model, parser);
@@ -121,7 +124,10 @@ function editsFor(setting: Setting, model: ast.Model, experiment: string | undef
     const others = together.axes.flatMap((axis) => (axis.name === name ? [] : [code(axis.name)])).join(', ');
     throw new SettingError(`\`${name}\` varies together with ${others} and cannot be set alone`);
   }
-  if (constants.length > 0 && value.operator) {
+  const tuple = tupleLineOf(constants[0]);
+  if (tuple)
+    throw new SettingError(`${code(name)} is declared in the tuple ${code(tuple.name)} and cannot be set alone`);
+  if (value.operator && constants.some((constant) => !isWrittenList(constant.value))) {
     throw new SettingError(`\`${name}\` is a constant: expected one value, found the range \`${setting.value}\``);
   }
   const written = value.$cstNode?.text ?? '';
@@ -168,7 +174,7 @@ function lacksQuotes({ value }: Setting, model: ast.Model, { LangiumParser: pars
 /** `vary n = sizes` reads the list `sizes`; `vary alg = [ring]` is a list with one name. */
 function isConstantList(value: ast.Expression, lets: readonly ast.LetDeclaration[]): boolean {
   const name = ast.isNameReference(value) ? value.target.$refText : undefined;
-  return lets.some((declaration) => declaration.name === name && ast.isList(declaration.value));
+  return lets.some((declaration) => declaration.name === name && isWrittenList(declaration.value));
 }
 
 /** A range without an end is a single value. */

@@ -25,6 +25,7 @@ const WANTED: Readonly<Record<string, string>> = {
   KindDeclaration: '`=`',
   BodyStatement: BODY_LINE,
   Block: BODY_LINE,
+  LetDeclaration: 'a name',
   Name: 'a name',
   Word: 'a name',
   Vary: 'a name or a tuple of names',

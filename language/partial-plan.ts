@@ -2,9 +2,11 @@
  * The plan of a file with errors: the experiments that they do not affect, and for each other one the error that stops
  * it.
  */
+
 import type { AstNode, LangiumDocument } from 'langium';
 import type { Place, PlannedFile, StoppedExperiment } from '../runtime/api/plan.ts';
 import * as ast from './generated/ast.ts';
+import { piecesOf } from './incremental/blocks.ts';
 import { type ElaboratedFile, plannedFile, sourceRange } from './semantics/elaborate-file.ts';
 import { createErrorOf, unaffectedExperiments } from './semantics/unaffected-experiments.ts';
 
@@ -34,7 +36,7 @@ export function partialPlan(
   const { textDocument, parseResult } = document;
   const model = parseResult.value as ast.Model;
   const text = textDocument.getText();
-  const pieces = [...model.imports, ...model.declarations].sort((a, b) => startOf(a) - startOf(b));
+  const pieces = piecesOf(model);
   const starts = new Set(pieces.map(startOf));
   const hasSyntaxErrors = parseResult.parserErrors.length + parseResult.lexerErrors.length > 0;
   // A declaration that the parser has skipped may hide a kind of the catalog.

@@ -2,6 +2,7 @@
  * Services that parse, link and check files, without editor features. The command line and the library use them because
  * they start faster; `module.ts` adds the editor.
  */
+
 import {
   createDefaultCoreModule,
   createDefaultSharedCoreModule,
@@ -42,6 +43,7 @@ import { createParserWithLateLookahead } from './syntax/late-lookahead.ts';
 import { SynclineLexer } from './syntax/lexer.ts';
 import { withQuickErrors } from './syntax/quick-errors.ts';
 import { SynclineTokenBuilder } from './syntax/token-builder.ts';
+import { withUnpacking } from './syntax/unpacking.ts';
 import { withFaultsAsErrors } from './syntax/whole-parser.ts';
 import { checkModel, SynclineDocumentValidator } from './validator.ts';
 import { SynclineValueConverter } from './value-converter.ts';
@@ -106,7 +108,7 @@ export function plainModule(
   return {
     parser: {
       LangiumParser: (services) =>
-        withFaultsAsErrors(withSlimTrees(withQuickErrors(createParserWithLateLookahead(services)))),
+        withFaultsAsErrors(withUnpacking(withSlimTrees(withQuickErrors(createParserWithLateLookahead(services))))),
       TokenBuilder: () => new SynclineTokenBuilder(),
       Lexer: (services) => new SynclineLexer(services),
       ValueConverter: () => new SynclineValueConverter(),

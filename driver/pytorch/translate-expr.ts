@@ -94,8 +94,11 @@ function translateByOp(expr: Expr, scope: Scope, translatePart: (part: Expr, ins
       return read(readOnce(expr.fn), scope) ?? translateCall(expr, expr.args.map(inner), scope);
     case 'index':
       return forEachWorker([expr.target, ...expr.indices].map(inner), () => false, scope, translateIndex);
-    case 'span':
-      return translateSpan(expr, scope);
+    case 'span': {
+      // A `range` can be neither joined nor changed.
+      const items = translateSpan(expr, scope);
+      return items.text.startsWith('range(') ? number(called('list', [items.text])) : items;
+    }
     case 'comprehension': {
       const inside = bindAll(expr.bindings, scope);
       const innermost = inside[inside.length - 1].scope;
@@ -272,7 +275,7 @@ export function bindAll(
 }
 
 function bind({ name, values }: BodyBinding, outer: Scope, body: readonly BodyStatement[]): Loop {
-  const shared = translateExpr(values, outer);
+  const shared = values.op === 'span' ? translateSpan(values, outer) : translateExpr(values, outer);
   const isCopy = shared.shares && iteratesCopy(values, body);
   const list: Code = isCopy ? { ...shared, text: copied(shared), binds: BINDS.atom } : shared;
   // `for each layer` changes the vectors of a list in place, but not the variable of a loop around it.

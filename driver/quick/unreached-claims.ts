@@ -2,9 +2,11 @@
  * Finds claims that cannot be decided on a grid that `--set` or `--quick` changed: no point meets their `where`, or
  * they need points that were left out. They are reported as skipped.
  */
+
 import type { Expr } from '../../runtime/api/expr.ts';
 import type { Claim, Column, Experiment } from '../../runtime/api/plan.ts';
 import { beforeRun } from '../../runtime/base/expr/before-run.ts';
+import { axesOfFold } from '../../runtime/base/expr/evaluate.ts';
 import { createGrid } from '../../runtime/base/expr/grid.ts';
 import { createNormalizer } from '../../runtime/base/expr/normal-form.ts';
 import { subexpressions } from '../../runtime/base/expr/walk.ts';
@@ -46,7 +48,7 @@ function isReached({ where }: Claim, experiment: Experiment): boolean {
 function neededAxis(claim: Claim, { columns }: Experiment, thinned: ReadonlySet<string>): string | undefined {
   return everythingRead(rootsOf(claim), columns)
     .flatMap((part) => {
-      if (part.op === 'fold') return part.over === null ? [] : [part.over];
+      if (part.op === 'fold') return axesOfFold(part);
       if (part.op !== 'at') return [];
       return Object.keys(part.axes).filter((axis) => constant(part.axes[axis]) === undefined);
     })

@@ -12,6 +12,7 @@ import { definitionOf } from '../semantics/bodies/elaborate-fn.ts';
 import { statementsOfFn } from '../semantics/bodies/fn-results.ts';
 import { sourceRange } from '../semantics/elaborate-file.ts';
 import { functionsAt } from '../semantics/functions/lookup.ts';
+import { isTupleLine } from '../syntax/unpacking.ts';
 import { createExpressionReader, type ReadExpression, variablesAt } from './read-expression.ts';
 
 export interface DebuggedFile {
@@ -89,7 +90,10 @@ export function debuggedFile(document: LangiumDocument, catalog: Catalog, experi
     completionsAt(place) {
       const node = nodeAt(place);
       const functions = [...functionsAt(node, catalog), ...model.declarations.filter(ast.isFnDeclaration)];
-      const constants = model.declarations.filter(ast.isLetDeclaration).map(({ name }) => name);
+      const constants = model.declarations
+        .filter(ast.isLetDeclaration)
+        .filter((one) => !isTupleLine(one))
+        .map(({ name }) => name);
       const types = new Map<string, Completion['type']>();
       for (const { name } of functions) types.set(name, 'function');
       for (const name of metrics) types.set(name, 'value');

@@ -1,4 +1,5 @@
 /** Hover texts for names in bodies and functions, and for declared functions and kinds. */
+
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import * as docs from '../docs/describe.ts';
 import type * as ast from '../generated/ast.ts';
@@ -10,6 +11,7 @@ import { sourceText } from '../semantics/context.ts';
 import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
 import { docOf } from '../semantics/names/doc-comment.ts';
 import { describeType } from '../semantics/types.ts';
+import { tupleLineOf } from '../syntax/unpacking.ts';
 import { describeShape } from './describe-shape.ts';
 
 const paragraphs = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join('\n\n');
@@ -31,7 +33,7 @@ export function describeLocal(local: Local, { locals }: Pick<ElaboratedFile, 'lo
     local.$type === 'State' &&
     local.maximizes &&
     'Maximizes `loss`: optimizers receive its gradient with the opposite sign.';
-  return paragraphs(docs.fence(sourceText(local)), what, player || undefined, docOf(local));
+  return paragraphs(docs.fence(sourceText(tupleLineOf(local) ?? local)), what, player || undefined, docOf(local));
 }
 
 export const describeGiven = ({ name, doc, type }: GivenName): string =>

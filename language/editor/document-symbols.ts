@@ -2,12 +2,14 @@
  * The outline: declarations, and the operation, axes, columns, charts and claims of experiments. It contains all nodes
  * with a name that can be referred to, and the lines listed in `lineName`.
  */
+
 import { type AstNode, Cancellation, GrammarUtils, interruptAndCheck, type LangiumDocument } from 'langium';
 import type { DocumentSymbolProvider } from 'langium/lsp';
 import { type DocumentSymbol, type DocumentSymbolParams, SymbolKind } from 'vscode-languageserver';
 import * as ast from '../generated/ast.ts';
 import { sourceText } from '../semantics/context.ts';
 import { isOperation } from '../semantics/expectation.ts';
+import { isTupleLine, tupleLineOf } from '../syntax/unpacking.ts';
 import { childrenOf } from '../syntax/walk-tree.ts';
 
 export class SynclineDocumentSymbolProvider implements DocumentSymbolProvider {
@@ -53,7 +55,7 @@ function symbolOf(node: AstNode): DocumentSymbol | undefined {
 
 /** Nodes whose names can be referred to, and experiments; loop variables are only of local use. */
 function isDeclared(node: AstNode): node is AstNode & { readonly name: string } {
-  if (ast.isBinding(node)) return false;
+  if (ast.isBinding(node) || isTupleLine(node)) return false;
   const { reflection } = ast;
   return reflection.isSubtype(node.$type, ast.Named.$type) || reflection.isSubtype(node.$type, ast.Declaration.$type);
 }
@@ -75,7 +77,7 @@ function symbolKindOf(node: AstNode): SymbolKind {
 function detailOf(node: AstNode): string {
   if (ast.isKindDeclaration(node)) return node.value ? `${node.category}, ${sourceText(node.value)}` : node.category;
   if (ast.isLetDeclaration(node)) {
-    const value = node.value ? sourceText(node.value) : '';
+    const value = node.value && !tupleLineOf(node) ? sourceText(node.value) : '';
     return isColumn(node) ? `column ${value}`.trim() : value;
   }
   if (ast.isExperiment(node)) return node.title ?? 'experiment';

@@ -25,6 +25,7 @@ import { progressAxisOf } from '../semantics/names/progress-axes.ts';
 import { resolveName } from '../semantics/names/resolve.ts';
 import { describeType, unitOfType } from '../semantics/types.ts';
 import { unaffectedPlanOf } from '../semantics/unaffected-experiments.ts';
+import { tupleLineOf } from '../syntax/unpacking.ts';
 import type { AskClient } from './client-abilities.ts';
 import { pagePlaceOf } from './definition.ts';
 import { describeDataAt, describeDataIn } from './describe-data.ts';
@@ -173,7 +174,7 @@ function hoverDeclaration(document: LangiumDocument, node: AstNode, catalog: Cat
   if (!ast.isKindDeclaration(node) && !ast.isLetDeclaration(node)) return undefined;
   const known = elaborated(AstUtils.getDocument(node), catalog).declarations.get(node);
   const found = known === 'open' ? undefined : known;
-  const parts = [docs.fence(sourceText(node)), docOf(node)];
+  const parts = [docs.fence(sourceText(tupleLineOf(node) ?? node)), docOf(node)];
   if (ast.isLetDeclaration(node) && found) parts.push(describeLet(found.type, found.expr));
   if (found?.expr?.op === 'kind') parts.push(describeShape(found.expr, catalog));
   parts.push(describeDataIn(found?.expr, catalog));

@@ -2,12 +2,14 @@
  * The declarations that a rename can affect: those that it edits or that contain the new name, and all that use them.
  * As in `incremental/dependencies.ts`, every word of a text counts as a name.
  */
+
 import type { AstNode, LangiumDocument } from 'langium';
 import { GrammarUtils } from 'langium';
 import type { TextEdit } from 'vscode-languageserver';
 import * as ast from '../generated/ast.ts';
 import { wordsOf } from '../incremental/dependencies.ts';
 import { declarationsByName } from '../semantics/names/declaration-index.ts';
+import { tupleLineOf } from '../syntax/unpacking.ts';
 
 export type Changes = Readonly<Record<string, readonly TextEdit[]>>;
 
@@ -32,6 +34,8 @@ export function extentOfRename(documents: readonly LangiumDocument[], changes: C
     for (const piece of [...model.imports, ...model.declarations]) {
       const words = wordsOf(piece);
       const used = words.flatMap((word) => byName.get(word) ?? []);
+      const line = tupleLineOf(piece);
+      if (line) used.push(line);
       uses.set(piece, used);
       for (const one of used) users.get(one)?.push(piece) ?? users.set(one, [piece]);
       const { offset = 0, end = 0 } = piece.$cstNode ?? {};
@@ -58,7 +62,7 @@ function reachable(first: readonly AstNode[], next: ReadonlyMap<AstNode, readonl
 export function removalsOutside({ declarations }: RenameExtent, { parseResult }: LangiumDocument): TextEdit[] {
   return (parseResult.value as ast.Model).declarations.flatMap((piece) => {
     const range = piece.$cstNode?.range;
-    return range && !declarations.has(piece)
+    return range && !declarations.has(piece) && !tupleLineOf(piece)
       ? [{ range, newText: '\n'.repeat(range.end.line - range.start.line) }]
       : [];
   });

@@ -2,7 +2,9 @@
  * Splits a file into blocks of whole lines that can be parsed separately. A block has imports or declarations, and the
  * comments above them. Blocks meet at line breaks outside of comments, so no token is part of two blocks.
  */
+
 import type { AstNode, CstNode, ParseResult, RootCstNode } from 'langium';
+import { tupleLineOf } from '../syntax/unpacking.ts';
 import { countLines } from './text-edit.ts';
 
 export interface Block {
@@ -96,10 +98,10 @@ function cutBetween(text: string, end: number, next: number, gap: readonly CstNo
   return newline >= 0 && newline < next ? newline + 1 : undefined;
 }
 
-/** The imports and declarations of a file. */
+/** The imports and declarations of a file, as they are written. */
 export function piecesOf(model: AstNode): readonly AstNode[] {
   const lists = Object.entries(model).filter(([name, value]) => !name.startsWith('$') && Array.isArray(value));
-  const pieces = lists.flatMap(([, list]) => list as AstNode[]);
+  const pieces = lists.flatMap(([, list]) => list as AstNode[]).filter((piece) => !tupleLineOf(piece));
   return lists.length < 2 ? pieces : pieces.sort((a, b) => (a.$cstNode?.offset ?? 0) - (b.$cstNode?.offset ?? 0));
 }
 

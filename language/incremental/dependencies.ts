@@ -11,6 +11,7 @@ import type * as ast from '../generated/ast.ts';
 import { perObject } from '../queries/per-object.ts';
 import { areIdentical, idOf } from '../queries/versions.ts';
 import { declarationsByName } from '../semantics/names/declaration-index.ts';
+import { tupleLineOf } from '../syntax/unpacking.ts';
 
 /**
  * The catalog, the declaration itself, and the `Dependencies` of those that it names. Declarations that name each other
@@ -24,6 +25,8 @@ export type FindDependencies = (piece: AstNode) => Dependencies;
 export const wordsOf = perObject('words', (piece: AstNode): readonly string[] => [
   ...new Set(piece.$cstNode?.text.match(/[A-Za-z_]\w*/g)),
 ]);
+
+const writtenPiece = (piece: AstNode): AstNode => tupleLineOf(piece) ?? piece;
 
 /** The last dependencies of each declaration, which are kept while nothing in them changes. */
 const latest = new WeakMap<Catalog, WeakMap<AstNode, Dependencies>>();
@@ -58,7 +61,9 @@ export function dependencyFinder(catalog: Catalog): FindDependencies {
     const model = piece.$container as ast.Model;
     const byName = indexes.get(model) ?? declarationsByName(model);
     indexes.set(model, byName);
-    return wordsOf(piece).flatMap((word) => byName.get(word) ?? []);
+    return wordsOf(piece)
+      .flatMap((word) => byName.get(word) ?? [])
+      .map(writtenPiece);
   };
   const visit = (piece: AstNode): Visit => {
     const index = visits.size;
@@ -110,7 +115,7 @@ const linked = new WeakMap<AstNode, Dependencies>();
 
 /** The dependencies when the declaration was linked. */
 export function linkedDependencies(piece: AstNode): Dependencies | undefined {
-  return linked.get(piece);
+  return linked.get(writtenPiece(piece));
 }
 
 /** Returns whether they have changed, and stores the new ones. */

@@ -2,9 +2,11 @@
  * Puts the old nodes of unchanged declarations into a tree that was just parsed. Links, checks and plans are cached by
  * node, also in files that import it, so an edit of a comment or of another declaration leaves them valid.
  */
+
 import type { AstNode, CstNode, ParseResult } from 'langium';
 import { isImport } from '../generated/ast.ts';
 import { docOf } from '../semantics/names/doc-comment.ts';
+import { isTupleLine } from '../syntax/unpacking.ts';
 import { blocksOf, rememberBlocks, topOf } from './blocks.ts';
 import { dirtyBlocks } from './reparse.ts';
 import { shiftNodes } from './shift.ts';
@@ -41,13 +43,13 @@ export function keepUnchanged(before: ParseResult, now: ParseResult): void {
   rememberBlocks(now, blocks);
 }
 
-/** The declarations that no syntax error is near, except those in `shared`. */
+/** The declarations that no syntax error is near, except those in `shared` and those with several nodes. */
 function soundDeclarations(parsed: ParseResult, shared: ReadonlySet<AstNode>): AstNode[] {
   const blocks = blocksOf(parsed);
   const dirty = dirtyBlocks(parsed, blocks, parsed.value.$cstNode?.root.fullText.length ?? 0);
   return blocks
     .flatMap(({ pieces }, index) => (dirty.has(index) ? [] : pieces))
-    .filter((piece) => !shared.has(piece) && !isImport(piece));
+    .filter((piece) => !shared.has(piece) && !isImport(piece) && !isTupleLine(piece));
 }
 
 /** Nodes can be moved to another line, but not to another column. */

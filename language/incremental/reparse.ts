@@ -10,6 +10,7 @@
  */
 
 import { type AstNode, type CompositeCstNode, type CstNode, type ParseResult, RootCstNodeImpl } from 'langium';
+import { unpackedBy } from '../syntax/unpacking.ts';
 import { leavesOf } from '../syntax/walk-tree.ts';
 import { type Block, blockAt, blocksOf, rememberBlocks } from './blocks.ts';
 import { type Shift, shiftErrors, shiftNodes } from './shift.ts';
@@ -183,7 +184,7 @@ function joined(before: AstNode, text: string, blocks: readonly Block[]): AstNod
     if (!name.startsWith('$') && Array.isArray(value)) lists[name] = [];
   }
   const model = { ...before, ...lists, $cstNode: root as CstNode } as AstNode;
-  for (const piece of blocks.flatMap(({ pieces }) => pieces)) {
+  for (const piece of blocks.flatMap(({ pieces }) => pieces).flatMap((one) => [one, ...unpackedBy(one)])) {
     const list = lists[piece.$containerProperty ?? ''];
     Object.assign(piece, { $container: model, $containerIndex: list.length });
     list.push(piece);

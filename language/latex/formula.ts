@@ -88,6 +88,7 @@ export function formula(node: ast.Expression, notation: Notation): string {
     if (node.filter) clauses.push(of(node.filter));
     return `[${node.items.map(of).join(', ')}${clauses.length > 0 ? ` \\mid ${clauses.join(',\\ ')}` : ''}]`;
   }
+  if (ast.isIntegerRange(node)) return `[${spanFormula(node, notation)}]`;
   if (ast.isText(node)) return `\\text{\`\`${latexText(node.value)}''}`;
   return `\\text{${latexText(node.$cstNode?.text ?? '')}}`;
 }
@@ -129,7 +130,7 @@ function binaryFormula(node: ast.Arithmetic | ast.Comparison | ast.Logical, nota
   return `${left} ${needsDot ? '\\cdot' : '\\,'} ${right}`;
 }
 
-export function spanFormula({ start, operator, end, by }: ast.Span, notation: Notation): string {
+export function spanFormula({ start, operator, end, by }: ast.Span | ast.IntegerRange, notation: Notation): string {
   if (!end) return formula(start, notation);
   const last = operator === '..<' ? `${operand(end, notation)} - 1` : formula(end, notation);
   if (!by) return `${formula(start, notation)}, \\dots, ${last}`;

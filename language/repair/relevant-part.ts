@@ -1,9 +1,11 @@
 /** Selects the part of a document that the trials of a repair read, and what they reuse from its elaboration. */
+
 import type { AstNode } from 'langium';
 import * as ast from '../generated/ast.ts';
 import type { ElaboratedFile, ElaboratedTables } from '../semantics/elaborate-file.ts';
 import { topLevelOf } from '../semantics/unaffected-experiments.ts';
 import type { Section } from '../syntax/sections.ts';
+import { unpackedBy } from '../syntax/unpacking.ts';
 
 export interface RelevantPart {
   /** The sections that are parsed and checked again, at their lines and columns. */
@@ -27,7 +29,7 @@ export function relevantPart(text: string, sections: readonly Section[], file: E
   for (const section of repeated) for (const user of usersOf.get(section) ?? []) repeated.add(user);
   const reused = sections
     .filter((section) => usersOf.has(section) && !repeated.has(section))
-    .map(({ node }) => node)
+    .flatMap(({ node }) => [node, ...unpackedBy(node)])
     .filter(ast.isImportable);
   const parts = sections.map((section) => {
     const part = text.slice(section.start, section.end);
@@ -47,7 +49,11 @@ function usedSections(text: string, sections: readonly Section[]): Map<Section, 
     const uses = (name: string): boolean =>
       words.some((word) => word === name || (user.hasError && (word.startsWith(name) || word.endsWith(name))));
     for (const section of sections) {
-      if (!ast.isImportable(section.node) || !uses(section.node.name)) continue;
+      if (
+        !ast.isImportable(section.node) ||
+        ![section.node, ...unpackedBy(section.node)].some(({ name }) => uses(name))
+      )
+        continue;
       const users = usersOf.get(section) ?? [];
       users.push(user);
       usersOf.set(section, users);

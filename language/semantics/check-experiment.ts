@@ -1,4 +1,5 @@
 /** Checks an experiment as a whole: name clashes, unused axes, grids that are too large. */
+
 import type { Expr } from '../../runtime/api/expr.ts';
 import { expressionsOf } from '../../runtime/api/operations.ts';
 import type { Column, Experiment } from '../../runtime/api/plan.ts';
@@ -7,6 +8,7 @@ import { countRuns } from '../../runtime/base/expr/searched-axes.ts';
 import { namesRead } from '../../runtime/base/expr/walk.ts';
 import type { PluginFault } from '../../runtime/sdk/validation/plugin-fault.ts';
 import * as ast from '../generated/ast.ts';
+import { isTupleLine } from '../syntax/unpacking.ts';
 import type { Context, SpottedIssue } from './context.ts';
 import { type Estimated, IN_BACKGROUND, isUpperBound, quickEstimate, roughTime } from './estimates/estimate-time.ts';
 import { duplicateName, simpleError, warning } from './issues.ts';
@@ -20,7 +22,7 @@ const LONG = 600;
 
 /** Axes and columns are columns of one table, so their names must differ. They hide metrics of the same name. */
 export function checkNames(experiment: ast.Experiment, context: Context): void {
-  const columns = experiment.statements.filter(ast.isLetDeclaration);
+  const columns = experiment.statements.filter(ast.isLetDeclaration).filter((one) => !isTupleLine(one));
   const axes = experiment.statements.filter(ast.isVary).flatMap((vary) => vary.axes);
   const seen = new Map<string, ast.Axis | ast.LetDeclaration>();
   for (const named of [...axes, ...columns]) {

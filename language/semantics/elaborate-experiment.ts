@@ -14,6 +14,7 @@ import type { Pretrain } from '../../runtime/api/pretraining.ts';
 import { rowsOf } from '../../runtime/base/expr/axis-values.ts';
 import { withShortCalls } from '../../runtime/base/expr/call-declared.ts';
 import * as ast from '../generated/ast.ts';
+import { nodesIn } from '../syntax/walk-tree.ts';
 import { checkAxesAreUsed, checkNames, checkRunCount } from './check-experiment.ts';
 import type { Context } from './context.ts';
 import { trainsBody } from './estimates/estimate-time.ts';
@@ -92,7 +93,10 @@ export function* elaborateExperiment(
   for (const group of groups.filter(isDefined)) rememberValues(group, context);
 
   yield;
-  const columns = statements.filter(ast.isLetDeclaration).map((column) => columnOf(column, results));
+  const columns = statements
+    .filter(ast.isLetDeclaration)
+    .filter((line) => !isNamedList(line, results))
+    .map((column) => columnOf(column, results));
   yield;
   const operation = lineThatRuns(node, context);
   const engine = elaborateSetting('fidelity', node, context) ?? undefined;
@@ -235,6 +239,13 @@ function lineThatRuns(experiment: ast.Experiment, context: Context): Operation |
     });
   }
   return found.length === 1 ? found[0] : undefined;
+}
+
+/** A list or tuple that other lines read. It takes the place of its name there, and is no column. */
+function isNamedList(node: ast.LetDeclaration, context: Context): boolean {
+  const { type, expr } = elaborateColumn(node, undefined, context);
+  if (type.is !== 'list' || !expr) return false;
+  return nodesIn(node.$container).some((one) => ast.isNameReference(one) && one.target?.ref === node);
 }
 
 function columnOf(node: ast.LetDeclaration, context: Context): Column | undefined {

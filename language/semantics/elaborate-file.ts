@@ -12,6 +12,7 @@ import {
 import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
 import { PluginFault } from '../../runtime/sdk/validation/plugin-fault.ts';
 import * as ast from '../generated/ast.ts';
+import { isTupleLine } from '../syntax/unpacking.ts';
 import { sourceOfBody } from './bodies/elaborate-body.ts';
 import { withoutLinkedSwitches } from './bodies/linked-from-outside.ts';
 import { BROKEN, type Context, type SlowCheck, type SpottedIssue } from './context.ts';
@@ -228,7 +229,7 @@ function placesOfBodies(experiments: readonly ElaboratedExperiment[]): readonly 
 function checkDeclarationNames(model: ast.Model, context: Context): void {
   const seen = new Map<string, ast.Declaration>();
   for (const declaration of model.declarations) {
-    if (declaration.name === undefined) continue;
+    if (declaration.name === undefined || isTupleLine(declaration)) continue;
     const what = wordFor(declaration);
     const key = `${what} ${declaration.name}`;
     const first = seen.get(key);

@@ -28,7 +28,7 @@ import { progressAxisOf } from './names/progress-axes.ts';
 import { referredName } from './names/referred-name.ts';
 import { metricNamed, reducesWorkload } from './operations/metrics-of.ts';
 import { BOOLEAN, kindType, numberOf, PURE_NUMBER, SIZE, scalarType, type Type, typeOfParam } from './types.ts';
-import { isListValue } from './values/is-list-value.ts';
+import { isListValue, isWrittenList } from './values/is-list-value.ts';
 import { paramsByPosition } from './values/params-by-position.ts';
 import { dimensionOfUnit } from './values/unit-dimension.ts';
 
@@ -320,7 +320,7 @@ function expectedInItems(
   if (ast.isGroup(parent) && parent.items.length === 1) return expectedIn(parent, catalog, seen);
   const range = ast.isRange(holder)
     ? holder
-    : ast.isList(holder) && ast.isRange(holder.$container)
+    : ast.isGroup(parent) && ast.isList(holder) && ast.isRange(holder.$container)
       ? holder.$container
       : undefined;
   if (range) {
@@ -331,6 +331,7 @@ function expectedInItems(
     return axis && expectedOfAxis(axis, catalog, seen);
   }
   const outer = expectedIn(parent, catalog, seen);
+  if (outer?.axisName) return outer;
   return outer && outer.type.is === 'list' ? { ...outer, type: outer.type.item } : undefined;
 }
 
@@ -446,7 +447,7 @@ export function paramOfArgument(
   const position = positional.indexOf(argument);
   const first = params[0];
   if (first?.[1].list && !isListValue(positional[0]?.value)) {
-    if (ast.isList(argument.value))
+    if (isWrittenList(argument.value))
       return { name: first[0], param: first[1], item: typeOfParam(first[1]), isItem: false };
     return { name: first[0], param: first[1], item: scalarType(first[1]), isItem: true };
   }
@@ -457,7 +458,7 @@ export function paramOfArgument(
 /** The type of a parameter that takes one value for all, or a list with one for each, follows the argument. */
 function typeAt(param: Param, { value }: ast.Argument): Type {
   const type = typeOfParam(param);
-  return param.per && ast.isList(value) ? { is: 'list', item: type } : type;
+  return param.per && isWrittenList(value) ? { is: 'list', item: type } : type;
 }
 
 /** A line whose parameters come from a kind: `chart line(...)`, `measure trace(...)`, `link`. */

@@ -13,6 +13,7 @@ import { nearest } from '../semantics/names/nearest.ts';
 import { explainCharacter } from './explain-character.ts';
 import { DECLARATIONS, STATEMENTS } from './first-words.ts';
 import { missingQuotes, orderOfOperation } from './incomplete-lines.ts';
+import { bracesAsValue, factorOutsideOfVary, rangeInBrackets, whereInLoop } from './misplaced-forms.ts';
 import { misspeltUnitAt } from './misspelt-unit.ts';
 import {
   assignmentWithoutLet,
@@ -129,6 +130,10 @@ type Habit = (spot: SyntaxSpot) => SyntaxIssue | undefined;
 
 const HABITS: readonly Habit[] = [
   untypedParameters,
+  whereInLoop,
+  rangeInBrackets,
+  factorOutsideOfVary,
+  bracesAsValue,
   shift,
   slice,
   reversingSlice,
@@ -412,7 +417,7 @@ function missingName({ found, rule, message, previous, text }: SyntaxSpot): Synt
 }
 
 function keywordAsName({ found, rule }: SyntaxSpot): SyntaxIssue | undefined {
-  if (!found || !isKeyword(found) || (rule !== 'Name' && rule !== 'Vary')) return undefined;
+  if (!found || !isKeyword(found) || !['Name', 'Vary', 'LetDeclaration'].includes(rule)) return undefined;
   const instead: Readonly<Record<string, string>> = { algorithm: ', such as `alg`', topology: ', such as `net`' };
   const hint = `choose another word${instead[found.image] ?? ''}`;
   return simpleError('syntax', `expected a name, found the keyword \`${found.image}\``, hint);

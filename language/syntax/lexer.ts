@@ -22,8 +22,8 @@ const GOES_ON = new Set([...BEHIND, 'and', 'or', 'where', 'then', 'every', 'with
 /** Optional last words of statements in bodies, which would otherwise consume the target of the next assignment. */
 const LAST_WORDS = new Set(['maximizes', 'reduces', 'wraps', 'break']);
 const AFTER_TARGET = new Set(['=', '[']);
-/** Keywords that a list can follow. */
-const BEFORE_LISTS = new Set(['via', 'return']);
+/** Keywords that an expression follows, which can be a list. */
+const BEFORE_LISTS = new Set(['via', 'return', 'by']);
 
 export class SynclineLexer extends DefaultLexer {
   private readonly reserved: ReadonlySet<string>;

@@ -104,7 +104,7 @@ export function appendMethod({ found, rule, text }: SyntaxSpot): SyntaxIssue | u
   return { ...issue, span: [found.startOffset - callee.length, args.end] };
 }
 
-/** `let (a, b) = pair`, `let a, b = pair`, `a, b = b, a` */
+/** `let a, b = pair`, `a, b = b, a` */
 export function unpacking({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
   if (!found || !/^[(,=]$/.test(found.image)) return undefined;
   const { line, span } = lineAround(text, found);
@@ -113,25 +113,35 @@ export function unpacking({ found, text }: SyntaxSpot): SyntaxIssue | undefined 
   const [written, declares, targets, value] = match;
   const names = targets.split(',').map((name) => name.trim());
   const values = itemsAt(`(${value})`, 0)?.items.map((item) => item.trim()) ?? [];
+  const start = span[0] + match.index;
+  const marked = [start, start + written.length] as const;
+  if (declares) {
+    if (/^let\s*\(/.test(written)) return undefined;
+    const meant = `let (${names.join(', ')}) = ${values.length > 1 ? `(${value})` : value}`;
+    const fixes = [replaceLikelyBy(meant)];
+    return {
+      ...simpleError('syntax', 'unpacking a tuple needs parentheses', `write ${code(meant)}`, fixes),
+      span: marked,
+    };
+  }
   // All values are computed before the first name changes.
   const isParallel = values.length === names.length;
   const temporaries = isParallel ? names.map((name) => freeName(`${name}Next`, text)) : [freeName('tuple', text)];
-  const isKept = isParallel ? declares !== undefined : /^\w+$/.test(value);
+  const isKept = !isParallel && /^\w+$/.test(value);
   const sources = isKept ? values : temporaries;
   const lines = [
     ...(isKept ? [] : temporaries.map((name, i) => `let ${name} = ${isParallel ? values[i] : value}`)),
-    ...names.map((name, i) => `${declares ? 'let ' : ''}${name} = ${isParallel ? sources[i] : `${sources[0]}[${i}]`}`),
+    ...names.map((name, i) => `${name} = ${isParallel ? sources[i] : `${sources[0]}[${i}]`}`),
   ];
   const fix = {
-    title: `${declares ? 'Declare' : 'Assign'} each name separately`,
+    title: 'Assign each name separately',
     replacement: lines.join(`\n${/^\s*/.exec(lineBefore(text, found))}`),
     isLikely: true,
   };
-  const message = `${declares ? '`let`' : 'an assignment'} cannot unpack a tuple`;
-  const start = span[0] + match.index;
+  const message = 'an assignment cannot unpack a tuple';
   return {
     ...simpleError('syntax', message, `write ${lines.map(code).join(', then ')}`, [fix]),
-    span: [start, start + written.length],
+    span: marked,
   };
 }
 

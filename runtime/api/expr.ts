@@ -68,7 +68,8 @@ export type Expr =
       readonly op: 'fold';
       readonly fn: string;
       readonly target: Expr;
-      readonly over: string | null;
+      /** Several axes pool their points. */
+      readonly over: string | readonly string[] | null;
       /** Set by reports if the fold selects the best value, which a diverged run cannot have. */
       readonly selectsBest?: true;
       readonly args: readonly Expr[];

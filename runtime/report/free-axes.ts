@@ -1,6 +1,8 @@
 /** Finds the axes on which the value of an expression depends. `time[alg: ring]` does not depend on `alg`. */
+
 import type { Expr } from '../api/expr.ts';
 import type { Column } from '../api/plan.ts';
+import { axesOfFold } from '../base/expr/evaluate.ts';
 import type { ExperimentGrid } from '../base/expr/grid.ts';
 import { normalForm } from '../base/expr/normal-form.ts';
 import { scopedPartsOf } from '../base/expr/walk.ts';
@@ -13,8 +15,8 @@ export function freeAxes(expr: Expr, grid: ExperimentGrid, columns: readonly Col
     if (e.op === 'name') return variables.includes(e.name) ? [] : all.includes(e.name) ? [e.name] : all;
     const ofParts: (readonly string[])[] = [];
     for (const { part, bound } of scopedPartsOf(e)) ofParts.push(of(part, [...variables, ...bound]));
-    const selected = e.op === 'at' ? Object.keys(e.axes) : e.op === 'fold' && e.over !== null ? [e.over] : [];
-    const fixed = selected.flatMap((axis) => fixedBy(axis, grid));
+    const selected = e.op === 'at' ? Object.keys(e.axes) : [];
+    const fixed = e.op === 'fold' ? grid.pooledAxes(axesOfFold(e)) : selected.flatMap((axis) => fixedBy(axis, grid));
     const [ofTarget = [], ...ofOthers] = ofParts;
     return [...new Set([...ofTarget.filter((axis) => !fixed.includes(axis)), ...ofOthers.flat()])];
   };

@@ -1,7 +1,7 @@
 /** Generates the constants and functions of a program, some of them in an imported file. */
 import type { RandomStream } from '../../runtime/api/random.ts';
 import { pick } from '../seeded.ts';
-import { condition, expression, listComprehension } from './expressions.ts';
+import { condition, expression, listComprehension, pair } from './expressions.ts';
 import { declare, freeName, randomType, type Scope } from './scope.ts';
 import { block, braced, checksum } from './statements.ts';
 import { bind, type Environment, floorMod, read, type Term, type Type, term } from './terms.ts';
@@ -34,6 +34,14 @@ export function randomDeclarations(random: RandomStream, { isMethod = false, isE
     scope = declare(scope, name, type, 'constant');
   }
 
+  function addPair(first: string, second: string): void {
+    const { text, value } = pair(scope, 1);
+    const [number, time] = value(constants);
+    lines.push(`let (${first}, ${second}) = ${text}`);
+    constants = bind(bind(constants, first, number), second, time);
+    scope = declare(declare(scope, first, 'number', 'constant'), second, 'time', 'constant');
+  }
+
   function addFunction(name: string): void {
     const type = pick<keyof typeof TYPE_NAMES>(random, ['time', 'list', isMethod ? 'vector' : 'number']);
     const first = freeName(scope);
@@ -55,6 +63,7 @@ export function randomDeclarations(random: RandomStream, { isMethod = false, isE
   addConstant('c0', 'list', listComprehension(scope, 1));
   addFunction('f0');
   addConstant(pick(random, ['c1', 'k']), randomType(scope));
+  if (random.uniform() < 0.3) addPair('c3', 'c4');
   addFunction('f1');
   addConstant('c2', randomType(scope));
   const imported = lines.splice(0, isExported ? 0 : random.integer(lines.length));

@@ -88,6 +88,8 @@ const FORMS: { readonly [T in Type]: readonly Form<Values[T]>[] } = {
     operation('reversed($0)', ['list'], (items) => items.toReversed()),
     operation('([$0] + sort($1))', ['number', 'list'], (a, items) => [a, ...items.toSorted((x, y) => x - y)]),
     comprehension(operation('$0', ['number'], (a) => a)),
+    operation('(2 ..< 4 + $0 mod 2)', ['number'], (a) => [2, 3, 4].slice(0, 2 + floorMod(a, 2))),
+    operation('reversed($0 mod 2 .. 5 by 2)', ['number'], (a) => (floorMod(a, 2) ? [5, 3, 1] : [4, 2, 0])),
     listComprehension,
     filteredComprehension,
   ],
@@ -160,7 +162,7 @@ interface LoopHeader extends Term<readonly Environment[]> {
   readonly inside: Scope;
 }
 
-const ITERATED: readonly Form<readonly number[]>[] = [
+export const ITERATED: readonly Form<readonly number[]>[] = [
   operation('0 ..< 3', [], () => [0, 1, 2]),
   operation('4 .. 1 by -2', [], () => [4, 2]),
   operation('1 .. 1 + $0 mod 3', ['number'], (a) => [1, 2, 3].slice(0, 1 + floorMod(a, 3))),
@@ -208,3 +210,16 @@ function filteredComprehension(scope: Scope, depth: number): Term<readonly numbe
     return [floorMod(total(items), 37), items[items.length - 1]];
   });
 }
+
+/** A number and a time, which `let (a, b)` unpacks. */
+export const pair: Form<Values['pairs'][number]> = (scope, depth) =>
+  pick(scope.random, [
+    operation('($0, $1)', ['number', 'time'], (a, t) => [a, t] as const),
+    operation('$0[0]', ['pairs'], (pairs) => pairs[0]),
+  ])(scope, depth);
+
+export const vectorPair: Form<readonly Values['vector'][]> = operation(
+  '[$0, $1]',
+  ['vector', 'vector'],
+  (...both) => both,
+);

@@ -1,6 +1,6 @@
 /** Generates random statements, together with their effects. */
 import { pick } from '../seeded.ts';
-import { condition, expression, loopHeader } from './expressions.ts';
+import { condition, expression, ITERATED, loopHeader, pair, vectorPair } from './expressions.ts';
 import { declare, freeName, randomType, type Scope, type Variable } from './scope.ts';
 import {
   bind,
@@ -48,7 +48,7 @@ function sequence(forms: readonly Form[], scope: Scope, depth: number): Statemen
 
 function declaration(scope: Scope, type: Type): Statements {
   const name = freeName(scope, false);
-  const initial = expression(type, scope, 1);
+  const initial = type === 'list' ? pick(scope.random, ITERATED)(scope, 1) : expression(type, scope, 1);
   return {
     text: `let ${name} = ${initial.text}`,
     after: declare(scope, name, type, 'mutable'),
@@ -56,7 +56,21 @@ function declaration(scope: Scope, type: Type): Statements {
   };
 }
 
-const anyDeclaration: Form = (scope) => declaration(scope, randomType(scope));
+function unpacking(scope: Scope): Statements {
+  const hasVectors = scope.isMethod && scope.random.uniform() < 0.4;
+  const tuple = (hasVectors ? vectorPair : pair)(scope, 1);
+  const first = freeName(scope, false);
+  const withFirst = declare(scope, first, hasVectors ? 'vector' : 'number', 'mutable');
+  const second = freeName(withFirst, false);
+  return {
+    text: `let (${first}, ${second}) = ${tuple.text}`,
+    after: declare(withFirst, second, hasVectors ? 'vector' : 'time', 'mutable'),
+    value: (env) => bind(bind(env, first, tuple.value(env)[0]), second, tuple.value(env)[1]),
+  };
+}
+
+const anyDeclaration: Form = (scope) =>
+  scope.random.uniform() < 0.25 ? unpacking(scope) : declaration(scope, randomType(scope));
 
 const mutableVariables = ({ variables }: Scope) => variables.filter(({ role }) => role === 'mutable');
 
@@ -123,7 +137,11 @@ function forLoop(scope: Scope, depth: number): Statements {
         : variable,
   );
   const body = loopBody({ ...header.inside, variables }, depth);
-  return effect(scope, `for ${header.text} ${braced(body.text)}`, (env) => header.value(env).every(body.value));
+  const filter = scope.random.uniform() < 0.3 ? condition(header.inside, 0) : undefined;
+  const text = `for ${header.text}${filter ? ` if ${filter.text}` : ''} ${braced(body.text)}`;
+  return effect(scope, text, (env) =>
+    header.value(env).every((inner) => filter?.value(inner) === false || body.value(inner)),
+  );
 }
 
 function whileLoop(scope: Scope, depth: number): Statements {

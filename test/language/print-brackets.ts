@@ -32,6 +32,7 @@ export function printExpression(node: ast.Expression): string {
     const filter = node.filter ? ` if ${print(node.filter)}` : '';
     return node.iterations.length === 0 ? `[${items}]` : `[${items} for ${printIterations(node.iterations)}${filter}]`;
   }
+  if (ast.isIntegerRange(node)) return printSpan(node);
   if (ast.isCall(node)) return `${print(node.callee)}(${printArguments(node.args)})`;
   if (ast.isConditional(node)) {
     return `(if ${print(node.condition)} then ${print(node.whenTrue)} else ${print(node.whenFalse)})`;
@@ -59,7 +60,7 @@ function printNames(names: readonly ast.Binding[]): string {
   return names.length > 1 ? `(${list})` : list;
 }
 
-export function printSpan({ start, operator, end, by }: ast.Span): string {
+export function printSpan({ start, operator, end, by }: ast.Span | ast.IntegerRange): string {
   if (!operator || !end) return printExpression(start);
   return `(${printExpression(start)} ${operator} ${printExpression(end)}${by ? ` by ${printExpression(by)}` : ''})`;
 }

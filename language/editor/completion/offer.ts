@@ -16,6 +16,7 @@ import type { Overload } from '../../semantics/functions/table.ts';
 import { docOf } from '../../semantics/names/doc-comment.ts';
 import { describeType, numberOf, type Type } from '../../semantics/types.ts';
 import { dimensionOfUnit } from '../../semantics/values/unit-dimension.ts';
+import { tupleLineOf } from '../../syntax/unpacking.ts';
 import { describeFn } from '../describe-local.ts';
 
 /** The groups of a list, in their order. */
@@ -100,7 +101,7 @@ export function letOffer(declaration: ast.LetDeclaration): Offer {
     kind: CompletionItemKind.Constant,
     rank: isColumn ? 0 : 2,
     detail: isColumn ? 'column' : 'constant',
-    documentation: docs.fence(sourceText(declaration)),
+    documentation: docs.fence(sourceText(tupleLineOf(declaration) ?? declaration)),
   };
 }
 

@@ -85,6 +85,7 @@ export function likelyType(node: AstNode | undefined, catalog: Catalog, depth = 
   if (ast.isNumberLiteral(node)) return PURE_NUMBER;
   if (ast.isText(node)) return TEXT;
   if (ast.isFlag(node) || ast.isComparison(node) || ast.isLogical(node)) return BOOLEAN;
+  if (ast.isIntegerRange(node)) return { is: 'list', item: PURE_NUMBER };
   if (ast.isList(node)) return { is: 'list', item: of(node.items[0]) };
   if (ast.isKindDeclaration(node)) return kindType(node.category);
   if (ast.isParameter(node)) return typeOfName(node.type);

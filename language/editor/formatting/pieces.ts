@@ -1,7 +1,9 @@
 /** The tokens and comments of a document, each with what decides the white space around it. */
+
 import type { AstNode, CstNode, LeafCstNode } from 'langium';
 import { spellQuantity } from '../../../runtime/base/units/quantity.ts';
 import type { Span } from '../../semantics/span.ts';
+import { tupleLineOf } from '../../syntax/unpacking.ts';
 import { childrenOf, leavesOf } from '../../syntax/walk-tree.ts';
 import {
   canBeOneLine,
@@ -46,6 +48,7 @@ export function piecesOf(root: AstNode, part: Span = { start: 0, end: Number.POS
     node !== undefined && node.end > part.start && node.offset < part.end;
   const lines: Lines = { starts: new Set(), ends: new Set(), inline: new Set() };
   const visit = (node: AstNode, isInLine: boolean): void => {
+    if (tupleLineOf(node)) return;
     const { $containerProperty, $cstNode } = node;
     if ($cstNode && !isInLine && isLineProperty($containerProperty)) {
       lines.starts.add($cstNode.offset);

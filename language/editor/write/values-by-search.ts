@@ -151,7 +151,9 @@ function selectionsOf({ name }: ast.Axis, node: AstNode): readonly ast.Expressio
 }
 
 const needsAxis = (node: AstNode): boolean =>
-  ast.isAxisArgument(node) || (ast.isArgument(node.$container) && AXIS_ARGUMENTS.includes(node.$container.name ?? ''));
+  ast.isAxisArgument(node) ||
+  (ast.isList(node.$container) && needsAxis(node.$container)) ||
+  (ast.isArgument(node.$container) && AXIS_ARGUMENTS.includes(node.$container.name ?? ''));
 
 /** The text of an expression with other texts in the place of some names. */
 function replaced(node: ast.Expression, textOf: (reference: ast.NameReference) => string | undefined): string {

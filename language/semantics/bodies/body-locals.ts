@@ -7,6 +7,7 @@ import { type AstNode, AstUtils } from 'langium';
 import { groupBy } from '../../../runtime/base/group-by.ts';
 import * as ast from '../../generated/ast.ts';
 import { perObject } from '../../queries/per-object.ts';
+import { isTupleLine } from '../../syntax/unpacking.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 
 /** A declaration inside a body, a function or a list. */
@@ -30,7 +31,7 @@ export function localsAround(node: AstNode, name?: string): Local[] {
     }
   }
   // An unfinished line has no name.
-  return found.filter((one) => one.name !== undefined && (name === undefined || one.name === name));
+  return found.filter((one) => one.name !== undefined && (name === undefined ? !isTupleLine(one) : one.name === name));
 }
 
 /** The declaration whose body contains the node. */

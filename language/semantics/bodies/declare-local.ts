@@ -1,6 +1,8 @@
 /** Records the type of a local name, and reports a name that is already taken. */
+
 import type { AstNode } from 'langium';
 import type * as ast from '../../generated/ast.ts';
+import { isTupleLine } from '../../syntax/unpacking.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import type { Context } from '../context.ts';
 import { simpleError } from '../issues.ts';
@@ -14,7 +16,7 @@ import { typeOfName } from './type-names.ts';
 export function declareLocal(node: Local, type: Type, context: Context): void {
   context.locals.set(node, type);
   const { name } = node;
-  if (name === undefined) return;
+  if (name === undefined || isTupleLine(node)) return;
   const spot = { node: node as AstNode, property: 'name' };
   const before = localsAround(node, name).find((local) => local !== node && isDeclaredAround(local, node));
   if (before) {

@@ -85,7 +85,24 @@ export function elaborateIndices(
   return undefined;
 }
 
-function elaborateSequence(node: ast.Span | undefined, what: string, context: Context): Elaborated {
+/** A range as a value. `0.001 .. 1` would have a single item, and is meant as an axis. */
+export function elaborateIntegerRange(node: ast.IntegerRange, context: Context): Elaborated {
+  const parts = [node.start, node.end, node.by];
+  const refuse = (part: ast.Expression | undefined): Elaborated => {
+    const message = `a range that is used as a list takes integers, found \`${sourceText(part)}\``;
+    const hint = 'write the range in a `vary` line, or scale the integers, as in `[0.1 * k for k in 1 .. 5]`';
+    context.report({ ...simpleError('type/mismatch', message, hint), spot: { node } });
+    return BROKEN;
+  };
+  if (parts.some(ast.isQuantity)) return refuse(parts.find(ast.isQuantity));
+  const found = elaborateSequence(node, 'a range', context);
+  if (found.expr?.op !== 'span') return found;
+  const { from, to, by } = found.expr;
+  const fractional = [from, to, by ?? undefined].findIndex((bound) => !Number.isInteger(constantOf(bound) ?? 0));
+  return fractional < 0 ? found : refuse(parts[fractional]);
+}
+
+function elaborateSequence(node: ast.Span | ast.IntegerRange | undefined, what: string, context: Context): Elaborated {
   if (!node) return BROKEN;
   if (!node.operator) {
     const found = asList(elaborate(node.start, context));
@@ -112,7 +129,7 @@ function elaborateSequence(node: ast.Span | undefined, what: string, context: Co
 }
 
 /** `n - 1 .. 0` is empty, because a range goes up unless `by` says otherwise. */
-function warnOfDescent(node: ast.Span, from: Expr, to: Expr, context: Context): void {
+function warnOfDescent(node: ast.Span | ast.IntegerRange, from: Expr, to: Expr, context: Context): void {
   const [start, end] = [constantOf(from), constantOf(to)];
   const goesDown = start === undefined ? end === 0 && !ast.isUnary(node.start) : Number(start) > Number(end) + 1;
   if (!goesDown) return;

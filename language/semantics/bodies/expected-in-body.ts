@@ -22,12 +22,13 @@ export function expectedInBody(node: ast.Expression, parent: AstNode): Expectati
   if (ast.isRunCollective(parent)) return { type: kindType('algorithm'), what: '`using`' };
   if (ast.isTransfer(parent) && node !== parent.via) return number(node === parent.source ? '`from`' : '`to`');
   if (ast.isSpan(parent) && ast.isTransfer(parent.$container) && !parent.operator) return number('the chunk');
-  if (ast.isSpan(parent) && parent.operator) return number(node === parent.by ? '`by`' : `\`${parent.operator}\``);
+  if ((ast.isSpan(parent) || ast.isIntegerRange(parent)) && parent.operator)
+    return number(node === parent.by ? '`by`' : `\`${parent.operator}\``);
   if (ast.isAxisArgument(parent) && parent.axis === undefined) return number('an index');
   if (ast.isIf(parent) || (ast.isConditional(parent) && node === parent.condition)) return condition('`if`');
   if (ast.isWhile(parent)) return condition('`while`');
   if (ast.isRequire(parent)) return condition('`require`');
-  if (ast.isList(parent) && node === parent.filter) return condition('`if`');
+  if ((ast.isList(parent) || ast.isFor(parent)) && node === parent.filter) return condition('`if`');
   return undefined;
 }
 

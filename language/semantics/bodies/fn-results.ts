@@ -1,6 +1,8 @@
 /** The statements of a `fn` and the expressions that it returns, from the syntax tree alone. */
+
 import { type AstNode, AstUtils } from 'langium';
 import * as ast from '../../generated/ast.ts';
+import { directValuesOf } from '../../syntax/unpacking.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import { calleeName } from '../expectation.ts';
 
@@ -26,6 +28,9 @@ export function recursiveCallsIn(declaration: ast.FnDeclaration): readonly ast.C
 
 /** By the statement numbers of a definition. A function that is one expression has only this expression. */
 export const statementsOfFn = ({ value, body }: ast.FnDeclaration): readonly AstNode[] =>
-  body ? AstUtils.streamAllContents(body).filter(ast.isBodyStatement).toArray().sort(byOffset) : value ? [value] : [];
+  body ? AstUtils.streamAllContents(body).filter(isNumbered).toArray().sort(byOffset) : value ? [value] : [];
+
+const isNumbered = (node: AstNode): boolean =>
+  ast.isBodyStatement(node) ? !directValuesOf(node) : ast.isFor(node.$container) && node === node.$container.filter;
 
 const byOffset = (a: AstNode, b: AstNode): number => (a.$cstNode?.offset ?? 0) - (b.$cstNode?.offset ?? 0);

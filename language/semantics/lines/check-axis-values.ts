@@ -41,8 +41,9 @@ export function checkAxisValues(lines: Lines, context: Context): void {
   }
   // Other columns may have gaps.
   const inRun = namesRead(expressionsOf(run), columns);
-  for (const [i, { name, value }] of operation.$container.statements.filter(ast.isLetDeclaration).entries()) {
-    if (inRun.has(name) || readsOtherRuns(columns[i].expr)) check(value, columns[i].expr);
+  for (const { name, value } of operation.$container.statements.filter(ast.isLetDeclaration)) {
+    const expr = columns.find((column) => column.name === name)?.expr;
+    if (expr && (inRun.has(name) || readsOtherRuns(expr))) check(value, expr);
   }
   for (const { node, claim } of claims) if (claim) check(node.condition, claim.condition, claim.where);
   for (const { node, chart } of charts) {

@@ -1,4 +1,5 @@
 /** Warns where only the name of a metric decides whether `min` or `max` over an axis skips diverged points. */
+
 import type { MetricTraits } from '../../../runtime/api/plan.ts';
 import { normalForm } from '../../../runtime/base/expr/normal-form.ts';
 import { namesIn } from '../../../runtime/base/expr/walk.ts';
@@ -13,6 +14,7 @@ import { code, replaceSafelyBy, warning } from '../issues.ts';
 import { metricNamed } from '../operations/metrics-of.ts';
 import { elaborate } from '../values/elaborate-expression.ts';
 import { foldOfCall } from '../values/elaborate-fold.ts';
+import { itemsOfOver } from './named-axis.ts';
 
 export function checkDirections(
   experiment: ast.Experiment,
@@ -21,8 +23,7 @@ export function checkDirections(
 ): void {
   for (const call of nodesIn(experiment).filter(ast.isCall)) {
     const fold = foldOfCall(call)?.name;
-    const over = fold && call.args.find(({ name }) => name === 'over');
-    if (!over || !findAxis(call, sourceText(over.value))) continue;
+    if (!fold || !itemsOfOver(call).some((item) => findAxis(call, sourceText(item)))) continue;
     const node = foldedValue(call);
     const { expr } = elaborate(node, { ...context, phase: 'result', report: () => {} });
     // A goal can state the direction of a column.

@@ -1,10 +1,12 @@
 /** Warns of folds that have too few values, such as `std(loss)` with one seed, or values that they cannot take. */
+
 import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import { type Context, sourceText } from '../context.ts';
 import { code, warning } from '../issues.ts';
 import { resolveName } from '../names/resolve.ts';
 import { foldOfCall } from '../values/elaborate-fold.ts';
+import { itemsOfOver } from './named-axis.ts';
 
 export function checkFolds(experiment: ast.Experiment, repeat: number, context: Context): void {
   // A search repeats its best point with further seeds, and chooses the values of its axes.
@@ -16,7 +18,8 @@ export function checkFolds(experiment: ast.Experiment, repeat: number, context: 
     const report = (message: string, hint: string): void =>
       context.report({ ...warning('metric/no-value', `${code(fold.name)} ${message}`, hint), spot: { node } });
     const axis = sourceText(node.args.find(({ name }) => name === 'over')?.value);
-    const values = context.axisValues.get(axis) ?? [];
+    const ofAxes = itemsOfOver(node).map((item) => context.axisValues.get(sourceText(item)) ?? []);
+    const values = ofAxes.find(({ length }) => length !== 1) ?? ofAxes[0] ?? [];
     if (axis === '' && fold.over === 'both' && repeat === 1) {
       const overAxis = 'aggregate over an axis with `over:`';
       report(

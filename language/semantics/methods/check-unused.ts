@@ -10,6 +10,7 @@ import { callsIn } from '../../../runtime/bodies/methods/program.ts';
 import { writtenBy } from '../../../runtime/bodies/watch/monitor.ts';
 import * as ast from '../../generated/ast.ts';
 import { perDeclaration } from '../../queries/per-declaration.ts';
+import { tupleLineOf } from '../../syntax/unpacking.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import { bodyAround } from '../bodies/body-locals.ts';
 import type { BodySource } from '../bodies/elaborate-body.ts';
@@ -98,6 +99,8 @@ export function checkUnused(body: Body, { nodes }: BodySource, context: Context)
     const isUnused = local !== undefined && byName.get(name)?.every((one) => unused.has(one) || setsOther(one));
     const words = calls.get(statement.at)?.map(({ word }) => word) ?? [];
     const sends = words.find((word) => word.sends);
+    // Each item of a tuple needs a name.
+    if (!sends && tupleLineOf(node)) continue;
     // A variable is reported once, and a first value that is replaced is harmless.
     if (!sends && (isUnused ? node !== local : node === local && !words.some(({ computes }) => computes))) continue;
     if (!isUnused && couldBeState(local, true) && node !== local) {

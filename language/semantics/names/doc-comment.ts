@@ -2,11 +2,13 @@
  * The text of the doc comment above a declaration. A comment at the beginning of a file with a blank line after it is
  * about the file.
  */
+
 import type { AstNode } from 'langium';
 import { CstUtils } from 'langium';
+import { tupleLineOf } from '../../syntax/unpacking.ts';
 
 export function docOf(node: AstNode): string {
-  const found = CstUtils.findCommentNode(node.$cstNode, ['ML_COMMENT']);
+  const found = CstUtils.findCommentNode((tupleLineOf(node) ?? node).$cstNode, ['ML_COMMENT']);
   const comment = found?.text ?? '';
   if (!found || !comment.startsWith('/**')) return '';
   const text = found.root.fullText;

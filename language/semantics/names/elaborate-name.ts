@@ -31,6 +31,8 @@ import { canonicalText } from '../values/canonical-text.ts';
 import { defaultKind, kindWithDefaults } from '../values/elaborate-call.ts';
 import { elaborateCurveValue } from '../values/elaborate-curve-value.ts';
 import { elaborate, elaborateInPlace, literal } from '../values/elaborate-expression.ts';
+import { elaborateLetValue } from '../values/elaborate-unpacked.ts';
+import { isListValue } from '../values/is-list-value.ts';
 import { unitBehindSlash } from '../values/unit-behind-slash.ts';
 import { dimensionOfUnit } from '../values/unit-dimension.ts';
 import { unknownDuringRun } from '../values/unknown-during-run.ts';
@@ -170,7 +172,11 @@ function elaborateLetUse(node: ast.NameReference, declaration: ast.LetDeclaratio
   if (!ast.isExperiment(declaration.$container)) {
     return imported(declaration, node, context, elaborateConstant(declaration, node, context));
   }
-  if (context.phase === 'constant') return notConstant(node, 'a column', context);
+  if (context.phase === 'constant') {
+    const list = isListValue(declaration.value) ? elaborateColumn(declaration, node, context) : undefined;
+    const isConstant = list && (!list.expr || namesIn(list.expr).size === 0);
+    return isConstant ? list : notConstant(node, 'a column', context);
+  }
   const column = elaborateColumn(declaration, node, context);
   if (context.phase !== 'result' && column.expr && isUnavailable(column.expr, declaration, context)) {
     const message = `\`${declaration.name}\` reads results of the run and is not known before it runs`;
@@ -181,6 +187,8 @@ function elaborateLetUse(node: ast.NameReference, declaration: ast.LetDeclaratio
     );
     return BROKEN;
   }
+  // Tables have no lists, so the plan has no column with this name.
+  if (column.type.is === 'list') return column;
   return { type: column.type, expr: column.expr && { op: 'name', name: declaration.name } };
 }
 
@@ -190,7 +198,7 @@ export function elaborateConstant(
   context: Context,
 ): Elaborated {
   return once(declaration, usedAt, context, (own) => {
-    const found = elaborate(declaration.value, { ...own, phase: 'constant' });
+    const found = elaborateLetValue(declaration, { ...own, phase: 'constant' });
     return { ...found, expr: found.expr && calculated(found.expr) };
   });
 }
@@ -223,7 +231,7 @@ export function elaborateColumn(
   usedAt: ast.NameReference | undefined,
   context: Context,
 ): Elaborated {
-  return once(declaration, usedAt, context, (own) => elaborate(declaration.value, { ...own, phase: 'result' }));
+  return once(declaration, usedAt, context, (own) => elaborateLetValue(declaration, { ...own, phase: 'result' }));
 }
 
 function isUnavailable(expr: Expr, column: ast.LetDeclaration, context: Context): boolean {

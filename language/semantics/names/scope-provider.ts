@@ -18,6 +18,7 @@ import {
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { Catalogs } from '../../catalogs.ts';
 import * as ast from '../../generated/ast.ts';
+import { isTupleLine, tupleLineOf } from '../../syntax/unpacking.ts';
 import { localsAround } from '../bodies/body-locals.ts';
 import { isDeclared } from '../bodies/declared-kinds.ts';
 import { partsBefore } from '../bodies/part-names.ts';
@@ -99,13 +100,15 @@ export class SynclineScopeProvider extends DefaultScopeProvider {
 
 /** Names of bodies and lists, axes and columns; a column does not see itself. */
 export function localsOf(node: AstNode): ast.Named[] {
-  return [...localsAround(node), ...axesAndColumnsAt(node)];
+  return [...localsAround(node), ...axesAndColumnsAt(node)].filter((one) => !isTupleLine(one));
 }
 
 function axesAndColumnsAt(node: AstNode): ast.Named[] {
   const experiment = experimentAround(node);
   if (!experiment) return [];
-  const columns = experiment.statements.filter(ast.isLetDeclaration).filter((column) => !isInside(node, column));
+  const columns = experiment.statements
+    .filter(ast.isLetDeclaration)
+    .filter((column) => !isInside(node, tupleLineOf(column) ?? column));
   return [...axesOf(experiment), ...columns];
 }
 
@@ -120,7 +123,7 @@ function declarationFilter(node: ast.NameReference, catalog: Catalog): (declarat
   return (declaration) => {
     // A body does, so that recursion is reported as such and not as an unknown name.
     const hasBody = ast.isKindDeclaration(declaration) && declaration.body !== undefined;
-    if (isInside(node, declaration) && !hasBody) return false;
+    if (isInside(node, tupleLineOf(declaration) ?? declaration) && !hasBody) return false;
     if (ast.isLetDeclaration(declaration)) return true;
     if (ast.isFnDeclaration(declaration)) return false;
     if (category) return declaration.category === category;

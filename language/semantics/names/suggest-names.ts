@@ -72,6 +72,7 @@ export function mayBeKind(node: AstNode): boolean {
     ast.isFnDeclaration(parent) ||
     ast.isReturn(parent) ||
     ast.isUse(parent) ||
+    ast.isIntegerRange(parent) ||
     ast.isSpan(parent)
   );
 }

@@ -2,13 +2,15 @@
  * The declarations that a file can use: its own, then imported ones. Missing files contribute none; elaboration reports
  * them.
  */
+
 import { type AstNode, AstUtils } from 'langium';
 import * as ast from '../../generated/ast.ts';
+import { isTupleLine } from '../../syntax/unpacking.ts';
 
 /** Works for any node of a tree. A tree that was parsed for completion sees the declarations of its file. */
 export function visibleDeclarations(node: AstNode): readonly ast.Declaration[] {
   const model = wholeModel(node);
-  return model ? [...ownDeclarations(model), ...importedDeclarations(model)] : [];
+  return model ? [...ownDeclarations(model).filter((one) => !isTupleLine(one)), ...importedDeclarations(model)] : [];
 }
 
 const reusedByModel = new WeakMap<ast.Model, readonly ast.Importable[]>();
@@ -57,5 +59,5 @@ export function importedTrees(model: ast.Model, seen: Set<ast.Model> = new Set([
 
 /** What a file exports: its declarations except experiments, and not those that it imports. */
 export function exportsOf(entry: ast.Import): ast.Importable[] {
-  return entry.file?.ref?.declarations.filter(ast.isImportable) ?? [];
+  return entry.file?.ref?.declarations.filter(ast.isImportable).filter((one) => !isTupleLine(one)) ?? [];
 }

@@ -142,7 +142,10 @@ function traceLoop(node: Loop, outer: Scope): void {
   // Other loops may have no iterations.
   const scope = ast.isForEach(node) ? { ...outer, part: trace.terms.unknown() } : guarded(outer, trace.terms.unknown());
   forget();
-  withBindings(ast.isFor(node) ? node.iterations : [], scope, () => traceBlock(statementsOf(node.body), scope));
+  withBindings(ast.isFor(node) ? node.iterations : [], scope, () => {
+    const filter = ast.isFor(node) && node.filter && termOfCondition(node.filter, scope);
+    traceBlock(statementsOf(node.body), filter ? guarded(scope, filter) : scope);
+  });
   forget();
 }
 

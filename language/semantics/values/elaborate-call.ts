@@ -67,6 +67,7 @@ import { startsWithDeclaredName } from './dashed-name.ts';
 import { defaultWith } from './default-with.ts';
 import { conform, elaborate, elaborateAs, literal } from './elaborate-expression.ts';
 import { elaborateOverload, elaborateOwnFunction } from './elaborate-function.ts';
+import { isWrittenList } from './is-list-value.ts';
 import { DEFERRED, findingsOf } from './kind-findings.ts';
 import { kindsCalled } from './kinds-called.ts';
 import { productAsCall } from './missing-product.ts';
@@ -291,7 +292,7 @@ function unnamedParams(descriptor: AnyDescriptor, node: ast.Call, type: Type): r
 }
 
 function isPositional(spot: Spot | undefined): boolean {
-  return ast.isArgument(spot?.node) && spot.node.name === undefined && !ast.isList(spot.node.value);
+  return ast.isArgument(spot?.node) && spot.node.name === undefined && !isWrittenList(spot.node.value);
 }
 
 function appended(list: Expr | undefined, item: Expr): Expr {

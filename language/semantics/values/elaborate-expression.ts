@@ -8,7 +8,7 @@ import { powerOfDimension, sameDimension, timesDimension } from '../../../runtim
 import { parseNumber, parseQuantity } from '../../../runtime/base/units/quantity.ts';
 import { PRODUCT } from '../../../runtime/bodies/methods/words/matrices.ts';
 import * as ast from '../../generated/ast.ts';
-import { elaborateComprehension, elaborateItem } from '../bodies/elaborate-lists.ts';
+import { elaborateComprehension, elaborateIntegerRange, elaborateItem } from '../bodies/elaborate-lists.ts';
 import { isGraphCode } from '../bodies/given-names.ts';
 import { isItem } from '../bodies/items.ts';
 import { elaborateConcatenation, repeatedList, slicedList } from '../bodies/list-operations.ts';
@@ -79,6 +79,8 @@ export function elaborate(node: ast.Expression | undefined, context: Context): E
       return computed(elaborateGroup(node, context));
     case 'List':
       return computed(elaborateList(node, context));
+    case 'IntegerRange':
+      return computed(elaborateIntegerRange(node, context));
     case 'Unary':
       return elaborateUnary(node, context);
     case 'Power':
@@ -108,7 +110,8 @@ export function elaborate(node: ast.Expression | undefined, context: Context): E
 /** Elaborates an expression and checks its type against the expectation. */
 export function elaborateAs(node: ast.Expression | undefined, expected: Expectation, context: Context): Elaborated {
   if (expected.type.is === 'file' && ast.isText(node)) return elaborateFilePath(node, expected, context);
-  if (ast.isList(node) && expected.type.is !== 'list' && expected.type.is !== 'unknown') {
+  const takesList = expected.type.is === 'list' || expected.type.is === 'unknown' || expected.param?.per !== undefined;
+  if ((ast.isList(node) || ast.isIntegerRange(node)) && !takesList) {
     const issue = wrongType(expected.what, expected.type, { is: 'list', item: UNKNOWN });
     const hint = 'to sweep over several values, write a name here and `vary` it';
     context.report({ ...issue, hint, spot: { node } });
@@ -165,7 +168,7 @@ function elaborateQuantity(node: ast.Quantity, context: Context): Elaborated {
 }
 
 /** The tuples of a `vary` line are elaborated with that line. */
-function mayBeTuple(node: ast.Group): boolean {
+function mayBeTuple(node: ast.Group | ast.Conditional): boolean {
   const parent = node.$container;
   if (ast.isList(parent)) return parent.iterations.length > 0 || !ast.isRange(parent.$container);
   if (ast.isSpan(parent)) return !parent.operator && ast.isTransfer(parent.$container);
@@ -174,11 +177,10 @@ function mayBeTuple(node: ast.Group): boolean {
     const name = (ast.isCall(parent.$container) && calleeName(parent.$container)) || '';
     return name === 'contains' || declarationsNamed(node, name).some(ast.isFnDeclaration);
   }
-  if (ast.isReturn(parent) || ast.isFnDeclaration(parent)) return true;
-  return (
-    isGraphCode(node) &&
-    [ast.isLetDeclaration, ast.isAssignment, ast.isComparison, ast.isConditional].some((is) => is(parent))
-  );
+  if (ast.isReturn(parent) || ast.isFnDeclaration(parent) || ast.isLetDeclaration(parent)) return true;
+  if (ast.isConditional(parent) && mayBeTuple(parent)) return true;
+
+  return isGraphCode(node) && [ast.isAssignment, ast.isComparison, ast.isConditional].some((is) => is(parent));
 }
 
 function elaborateGroup(node: ast.Group, context: Context): Elaborated {
@@ -187,10 +189,18 @@ function elaborateGroup(node: ast.Group, context: Context): Elaborated {
     const items = node.items.map((item) => elaborateInPlace(item, context));
     const exprs = items.map(({ expr }) => expr);
     const areVectors = new Set(items.filter(({ expr }) => expr).map(({ type }) => type.is === 'vector'));
-    if (areVectors.size > 1 && (ast.isReturn(node.$container) || ast.isFnDeclaration(node.$container))) {
+    const isResult = ast.isReturn(node.$container) || ast.isFnDeclaration(node.$container);
+    if (
+      areVectors.size > 1 &&
+      (isResult || ast.isLetDeclaration(node.$container) || ast.isConditional(node.$container))
+    ) {
       const message = 'a tuple cannot mix vectors with other values';
       context.report({
-        ...simpleError('type/list', message, 'return the other values from a second function'),
+        ...simpleError(
+          'type/list',
+          message,
+          isResult ? 'return the other values from a second function' : 'declare the other values separately',
+        ),
         spot: { node },
       });
       return BROKEN;

@@ -14,7 +14,7 @@ import { listOverloadOf, resolveCall } from '../functions/lookup.ts';
 import { usageOf } from '../functions/param-types.ts';
 import type { OverloadOf } from '../functions/table.ts';
 import { simpleError, unknownName } from '../issues.ts';
-import { namedAxis } from '../lines/named-axis.ts';
+import { itemsOfOver, namedAxis } from '../lines/named-axis.ts';
 import { referredName } from '../names/referred-name.ts';
 import { BOOLEAN, describeType, isNumber, PURE_NUMBER, UNKNOWN, unitOfType } from '../types.ts';
 import { addWatch } from './add-watch.ts';
@@ -72,7 +72,9 @@ export function elaborateFold(
     context.report({ ...simpleError('argument/count', message, `\`${usage}\``), spot: { node } });
     return BROKEN;
   }
-  if (over && isStepOfRun(over)) return elaborateOverSteps(node, fold, figure, context);
+  const items = itemsOfOver(node);
+  if (over && items.length > 1 && !canPool(over, items, fold, figure, context)) return BROKEN;
+  if (items.some(isStepOfRun)) return elaborateOverSteps(node, fold, figure, context);
   const target = first ?? elaborate(figure.value, context);
   const args = rest.map((argument, index) =>
     elaborateAs(argument.value, { type: PURE_NUMBER, what: `\`${extraParams[index].name}\`` }, context),
@@ -83,8 +85,8 @@ export function elaborateFold(
     [target, ...args].map(({ expr }) => expr),
     context,
   );
-  const axis = over ? namedAxis(over, context) : undefined;
-  if (over && !axis) return BROKEN;
+  const axes = items.map((value) => namedAxis({ value }, context));
+  if (!axes.every(isDefined) || (over && axes.length === 0)) return BROKEN;
   if (!over && fold.over === 'axis') {
     const names = axesOf(AstUtils.getContainerOfType(node, ast.isExperiment)).map(({ name }) => name);
     const message = `\`${fold.name}\` needs an axis to aggregate over, found none`;
@@ -92,8 +94,45 @@ export function elaborateFold(
     context.report({ ...simpleError('argument/missing', message, hint), spot: { node: node.callee } });
     return BROKEN;
   }
-  return result(node, fold, figure, target, args, axis, context);
+  return result(node, fold, figure, target, args, axes, context);
 }
+
+/** Reports a list of axes that the fold cannot take. */
+function canPool(
+  over: ast.Argument,
+  items: readonly ast.Expression[],
+  fold: FoldInfo,
+  figure: ast.Argument,
+  context: Context,
+): boolean {
+  const names = items.map(sourceText);
+  const refuse = (code: string, message: string, hint?: string): false => {
+    context.report({ ...simpleError(code, message, hint), spot: { node: over.value } });
+    return false;
+  };
+  const nested = (inner: string, outerAxes: readonly string[]): string => {
+    const innerAxes = names.filter((name) => !outerAxes.includes(name));
+    return `\`${fold.name}(${inner}(${sourceText(figure.value)}, ${overArgument(innerAxes)}), ${overArgument(outerAxes)})\``;
+  };
+  const repeated = names.find((name, i) => names.indexOf(name) < i);
+  if (repeated) return refuse('argument/duplicate', `the axis \`${repeated}\` is given twice`);
+  if (fold.gives === 'axis' || fold.needsPlaces) {
+    const inner = fold.needsPlaces ? 'mean' : fold.name.replace('arg', '');
+    const hint = `aggregate the others first, as in ${nested(inner, names.slice(0, 1))}`;
+    return refuse('type/mismatch', `\`${fold.name}\` takes one axis, found ${names.length}`, hint);
+  }
+  if (!items.some(isStepOfRun)) return true;
+  const inner = STEP_FOLDS.find((name) => name === fold.name);
+  const others = names.filter((name) => name !== 'step');
+  return refuse(
+    'type/mismatch',
+    'the steps of a run cannot be pooled with axes',
+    inner && `write ${nested(inner, others)}`,
+  );
+}
+
+export const overArgument = (axes: readonly string[]): string =>
+  `over: ${axes.length === 1 ? axes[0] : `[${axes.join(', ')}]`}`;
 
 /**
  * `stepsTo(error <= 1e-3)`: the condition is added to the plan, and each run records the first step at which it holds.
@@ -118,7 +157,7 @@ function elaborateFirstStep(node: ast.Call, fold: FoldInfo, context: Context): E
 }
 
 /** An axis named `step` takes precedence. */
-function isStepOfRun({ value }: ast.Argument): boolean {
+function isStepOfRun(value: ast.Expression): boolean {
   if (!ast.isNameReference(value) || referredName(value) !== 'step' || findAxis(value, 'step')) return false;
   return AstUtils.getContainerOfType(value, ast.isExperiment)?.statements.some(ast.isTrain) ?? false;
 }
@@ -172,12 +211,14 @@ function result(
   figure: ast.Argument,
   target: Elaborated,
   args: readonly Elaborated[],
-  axis: ast.Axis | undefined,
+  axes: readonly ast.Axis[],
   context: Context,
 ): Elaborated {
   if (!foldsNumbers(fold, figure, target, context)) return BROKEN;
   if (fold.better) return { type: target.type, expr: target.expr && withDirection(target.expr, fold.better) };
   if (fold.display) return checkDisplay(node, fold, target, context) ? target : BROKEN;
+  const axis = axes.at(0);
+  const over = axes.length > 1 ? axes.map(({ name }) => name).sort() : (axis?.name ?? null);
   const axisType = (axis && context.axisTypes.get(axis)) ?? UNKNOWN;
   if (fold.gives === 'axis' && axisType.is !== 'number' && axisType.is !== 'unknown') {
     const message = `\`${fold.name}\` returns a value of the axis, but the values of \`${axis?.name}\` are not numbers`;
@@ -190,7 +231,7 @@ function result(
   const values = args.map(({ expr }) => expr);
   const expr: Expr | undefined =
     target.expr && values.every(isDefined)
-      ? { op: 'fold', fn: fold.name, target: target.expr, over: axis?.name ?? null, args: values }
+      ? { op: 'fold', fn: fold.name, target: target.expr, over, args: values }
       : undefined;
   return { type, expr };
 }

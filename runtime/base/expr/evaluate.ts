@@ -25,15 +25,15 @@ export interface Scope {
   at(axes: Readonly<Record<string, Value>>): Scope;
   /** The scope for `tuned` in `loss[lr: tuned]`, if it is not this one. */
   selecting?(): Scope;
-  /** The values for a fold over an axis, or over the repeats (`null`). Never empty. Absent if there are no results. */
-  members?(over: string | null): readonly FoldMember[];
+  /** The values for a fold over axes, or over the repeats (`null`). Never empty. Absent if there are no results. */
+  members?(over: FoldExpr['over']): readonly FoldMember[];
   /** Number of list items that may still be created. Nested comprehensions share it. */
   readonly budget?: { left: number };
 }
 
 export interface FoldMember {
   readonly scope: Scope;
-  /** The value of the axis, or the index of the repeat. */
+  /** The value of the axis, a list with the values of several axes, or the index of the repeat. */
   readonly place: Value;
 }
 
@@ -122,6 +122,15 @@ export function valuesOf(exprs: Readonly<Record<string, Expr>>, scope: Scope): R
 }
 
 export type FoldExpr = Extract<Expr, { op: 'fold' }>;
+
+/** Empty for a fold over the repeats. */
+export const axesOfFold = ({ over }: FoldExpr): readonly string[] => (typeof over === 'string' ? [over] : (over ?? []));
+
+/** The axis values that select the member of a fold at `place`. */
+export function axesAtPlace(fold: FoldExpr, place: Value): Readonly<Record<string, Value>> {
+  const values = typeof fold.over === 'string' ? [place] : (place as readonly Value[]);
+  return Object.fromEntries(axesOfFold(fold).map((axis, i) => [axis, values[i]]));
+}
 
 function evaluateFold(expr: FoldExpr, scope: Scope): number {
   const { fn, over, args } = expr;

@@ -179,7 +179,10 @@ export function paramsOfFold({ over, extraParams = [], needsPlaces, gives }: Fol
   if (over === 'links') return [LINK_CLASS_PARAM];
   if (over === 'nothing') return [{ name: 'value', takes: 'quantity', doc: 'A metric, or an expression of metrics.' }];
   const optional = over === 'both';
-  const axis = `The ${needsPlaces || gives === 'axis' ? 'numeric ' : ''}axis to aggregate over.`;
+  const axis =
+    needsPlaces || gives === 'axis'
+      ? 'The numeric axis to aggregate over.'
+      : 'The axis to aggregate over, or a list of axes whose points are pooled.';
   const doc = optional ? `${axis} Without it, the repeats of a point are aggregated.` : axis;
   return [
     { name: 'value', takes: 'quantity', doc: 'A metric, a column, or an expression of them.' },

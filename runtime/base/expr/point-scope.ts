@@ -170,12 +170,18 @@ class GridScope implements PointScope {
     return this.#experiment.selectAt?.(this.index) ?? this;
   }
 
-  members(over: string | null): readonly FoldMember[] {
+  members(over: FoldExpr['over']): readonly FoldMember[] {
     const { grid, repeatsOf } = this.#experiment;
     if (over === null) {
       return repeatsOf(this.index).map((repeat) => ({
         scope: new GridScope(this.#experiment, this.index, repeat),
         place: repeat,
+      }));
+    }
+    if (typeof over !== 'string') {
+      return grid.pointsAlong(this.index, over).map((point) => ({
+        scope: new GridScope(this.#experiment, point, this.#repeat),
+        place: over.map((axis) => grid.valueAt(point, axis) as Value),
       }));
     }
     const values = grid.valuesOf(over);

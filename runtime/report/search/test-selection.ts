@@ -1,8 +1,10 @@
 /** Says that a search or a grid has selected its best point on the test data, whose metrics are then biased. */
+
 import type { Expr } from '../../api/expr.ts';
 import { isOperation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { ExperimentReport } from '../../api/report.ts';
+import { axesOfFold } from '../../base/expr/evaluate.ts';
 import { namesIn, partsOf } from '../../base/expr/walk.ts';
 import { withSentences } from '../../base/notes/answer.ts';
 import { warningNote } from '../../base/notes/note.ts';
@@ -38,10 +40,12 @@ export function goalsOfGrid(experiment: Experiment, { grid, quantities }: Result
   const goalsIn = (expr: Expr): readonly Expr[] => {
     const inner = partsOf(expr).flatMap(goalsIn);
     if (expr.op !== 'fold' || expr.over === null) return inner;
-    const values = grid.valuesOf(expr.over);
+    const tunesNumber = axesOfFold(expr)
+      .map(grid.valuesOf)
+      .some((values) => values.length > 1 && typeof values[0] === 'number');
     const better = quantities.directionOf(expr.target);
     const selectsBest = better && expr.fn.endsWith(better === 'lower' ? 'min' : 'max');
-    return selectsBest && values.length > 1 && typeof values[0] === 'number' ? [expr.target, ...inner] : inner;
+    return selectsBest && tunesNumber ? [expr.target, ...inner] : inner;
   };
   return resultExpressions(experiment).flatMap(goalsIn);
 }

@@ -3,7 +3,7 @@
  * the value of its seed at the selected setting. Otherwise each seed would be tuned on its own noise.
  */
 import type { Expr, Value } from '../../api/expr.ts';
-import { EvaluationError, evaluate, type FoldExpr } from '../../base/expr/evaluate.ts';
+import { axesAtPlace, EvaluationError, evaluate, type FoldExpr } from '../../base/expr/evaluate.ts';
 import { createPointScopes, type MetricAt, NoValue, type ScopeAt } from '../../base/expr/point-scope.ts';
 import { mapParts, namesIn } from '../../base/expr/walk.ts';
 import type { Results } from '../results.ts';
@@ -33,7 +33,7 @@ export function createSeedColumns(results: Results): SeedColumns {
       const place = places.get(point) ?? estimator.selectedBy(fold, point);
       places.set(point, place);
       if (fold.fn.startsWith('arg')) return Number(place);
-      return Number(evaluate(target, scopeAt(point, repeat).at({ [String(fold.over)]: place })));
+      return Number(evaluate(target, scopeAt(point, repeat).at(axesAtPlace(fold, place))));
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
       return error instanceof NoValue

@@ -1,12 +1,14 @@
 /** Finds the tuned settings at which a claim reads its values: from searches, and from folds such as `min(loss, over: lr)`. */
+
 import type { Expr } from '../../api/expr.ts';
-import { EvaluationError, evaluate, valuesOf } from '../../base/expr/evaluate.ts';
+import { axesAtPlace, axesOfFold, EvaluationError, evaluate, valuesOf } from '../../base/expr/evaluate.ts';
 import type { PointScope } from '../../base/expr/point-scope.ts';
 import { partsOf } from '../../base/expr/walk.ts';
 import { andList } from '../../base/text/and-list.ts';
 import { chosenTexts } from '../../charts/drawing/series-looks.ts';
 import { namingAxes } from '../finished-points.ts';
 import { axisValueAt, type Results } from '../results.ts';
+import { placeOfExtreme } from './estimates.ts';
 
 const MAX_NAMED = 4;
 
@@ -53,12 +55,15 @@ function sidesOf(expr: Expr, scope: PointScope, selected: readonly string[], res
     if (expr.op === 'fold' && expr.over !== null) {
       const { over, target, fn, selectsBest } = expr;
       if (selectsBest) {
-        const best = evaluate({ ...expr, fn: fn === 'min' ? 'argmin' : 'argmax' }, scope);
-        return sidesOf(target, scope.at({ [over]: best }), [...selected, over], results);
+        const best =
+          typeof over === 'string'
+            ? evaluate({ ...expr, fn: fn === 'min' ? 'argmin' : 'argmax' }, scope)
+            : placeOfExtreme(expr, scope);
+        return sidesOf(target, scope.at(axesAtPlace(expr, best)), [...selected, ...axesOfFold(expr)], results);
       }
-      return results.grid
-        .valuesOf(over)
-        .flatMap((value) => sidesOf(target, scope.at({ [over]: value }), selected, results));
+      return (scope.members?.(over) ?? []).flatMap(({ place }) =>
+        sidesOf(target, scope.at(axesAtPlace(expr, place)), selected, results),
+      );
     }
   } catch (error) {
     // A point can lack a value, or depend on the variable of a loop.

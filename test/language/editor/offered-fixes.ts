@@ -32,3 +32,9 @@ export const errorsIn = async (text: string): Promise<readonly string[]> =>
   ((await documentOf(text)).diagnostics ?? [])
     .filter(({ severity }) => severity === 1)
     .map(({ code, message }) => `${code}: ${message}`);
+
+/** The text after the first fix of its first diagnostic that has one, until no fix is left. */
+export async function afterFirstFixes(text: string, limit = 8): Promise<string> {
+  const [first] = limit > 0 ? await offeredFor(text) : [];
+  return first ? afterFirstFixes(first.after, limit - 1) : text;
+}
