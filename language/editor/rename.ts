@@ -9,6 +9,7 @@ import {
   type LangiumDocument,
   type LangiumDocuments,
   type LangiumParser,
+  type Lexer,
   UriUtils,
 } from 'langium';
 import { DefaultRenameProvider, type LangiumServices } from 'langium/lsp';
@@ -26,17 +27,20 @@ import { code } from '../semantics/issues.ts';
 import { itemsOfAxis } from '../semantics/lines/axis-items.ts';
 import { lineOf } from '../semantics/lines/line-of.ts';
 import { spotAtCursor } from './node-at.ts';
+import type { Changes } from './rename-extent.ts';
+import { missedUse } from './rename-missed.ts';
 import type { TryRename } from './rename-trial.ts';
 
 export class SynclineRenameProvider extends DefaultRenameProvider {
   private readonly parser: () => LangiumParser;
-
+  private readonly lexer: () => Lexer;
   private readonly documents: () => LangiumDocuments;
   private readonly attempt: TryRename;
 
   constructor(services: LangiumServices, attempt: TryRename) {
     super(services);
     this.parser = () => services.parser.LangiumParser;
+    this.lexer = () => services.parser.Lexer;
     this.documents = () => services.shared.workspace.LangiumDocuments;
     this.attempt = attempt;
   }
@@ -56,9 +60,21 @@ export class SynclineRenameProvider extends DefaultRenameProvider {
       throw new ResponseError(LSPErrorCodes.RequestFailed, message);
     }
     const edit = await super.rename(document, params);
+    if (edit?.changes) this.checkComplete(document, params.position, edit.changes);
     const change = edit?.changes && (await this.attempt(edit.changes, params.newName, this.documents()));
     if (change) throw new ResponseError(LSPErrorCodes.RequestFailed, `\`${params.newName}\` is taken: ${change}`);
     return edit;
+  }
+
+  private checkComplete(document: LangiumDocument, position: Position, changes: Changes): void {
+    const leaf = spotAtCursor(document, position)?.leaf;
+    const [target] = leaf ? this.references.findDeclarations(leaf) : [];
+    if (!leaf || !target) return;
+    const missed = missedUse({ target, oldName: leaf.text, changes }, this.documents().all, this.lexer());
+    if (!missed) return;
+    const place = `line ${missed.line} of ${code(UriUtils.basename(missed.document.uri))}`;
+    const message = `${code(leaf.text)} cannot be renamed: a syntax error hides whether ${place} uses it; correct the error first`;
+    throw new ResponseError(LSPErrorCodes.RequestFailed, message);
   }
 
   /** Throws the reason why the word at a position cannot get any other name. */
