@@ -14,7 +14,7 @@ import {
 } from '../semantics/expectation.ts';
 import { referredName } from '../semantics/names/referred-name.ts';
 import { metricsAt } from '../semantics/operations/metrics-of.ts';
-import { impliedHint } from '../semantics/values/kinds-called.ts';
+import { impliedReplacement } from '../semantics/values/kinds-called.ts';
 import { insertAfter, type Marked, type QuickFix, quote, removeItem, replaceNode } from './code-actions-edits.ts';
 
 /** Only for a marked argument with a name, because later positional ones would move. */
@@ -37,7 +37,7 @@ export function removeImplied(marked: Marked): QuickFix[] {
   const { node, catalog } = marked;
   if (!ast.isArgument(node) || node.name === undefined || !ast.isCall(node.$container)) return [];
   const descriptor = descriptorOfCall(node.$container, catalog);
-  const isImplied = descriptor && impliedHint(descriptor, node.name);
+  const isImplied = descriptor && impliedReplacement(descriptor, node.name, sourceText(node.value)) === '';
   return isImplied ? removeArgument(marked).map((fix) => ({ ...fix, isLikely: true })) : [];
 }
 

@@ -11,6 +11,9 @@ import { SETTING_DIAGNOSTICS } from '../docs/diagnostics/settings.ts';
 import * as ast from '../generated/ast.ts';
 import { sourceText } from '../semantics/context.ts';
 import { descriptorOfCall, isOperation, type Operation, paramOfArgument } from '../semantics/expectation.ts';
+import { spanOf } from '../semantics/span.ts';
+import { leavesOf, nodesIn } from '../syntax/walk-tree.ts';
+import type { DiagnosticData } from '../validator.ts';
 import { addArguments, removeArgument, removeImplied, removeUnusedArgument } from './code-actions-arguments.ts';
 import { declareChunks, declareName, declareState, varyNamedPart } from './code-actions-declare.ts';
 import {
@@ -23,6 +26,7 @@ import {
   removeLines,
   replaceNode,
 } from './code-actions-edits.ts';
+import { fixesFromHint } from './code-actions-from-hint.ts';
 import { freeName, USUAL_NAMES } from './free-name.ts';
 
 type QuickFixesOf = (marked: Marked) => readonly QuickFix[];
@@ -36,6 +40,8 @@ const QUICK_FIXES: Readonly<Record<string, QuickFixesOf>> = {
   'argument/too-many': removeArgument,
   'argument/missing': addArguments,
   'axis/not-on-grid': addValue,
+  'body/index': divideIntegers,
+  'body/value': divideIntegers,
   'chart/no-field': (marked) => addMeasure('field', marked),
   'chart/no-particles': (marked) => addMeasure('particles', marked),
   'chart/no-trace': (marked) => addMeasure('trace', marked),
@@ -57,15 +63,18 @@ const QUICK_FIXES: Readonly<Record<string, QuickFixesOf>> = {
 };
 
 export function quickFixesFor(
-  { code, range }: Diagnostic,
+  { code, range, data }: Diagnostic,
   document: LangiumDocument,
   catalog: Catalog,
 ): readonly QuickFix[] {
   const root = document.parseResult.value.$cstNode;
   const quickFixesOf: QuickFixesOf | undefined = QUICK_FIXES[String(code)];
-  if (!root || !quickFixesOf) return [];
+  if (!root) return [];
   const leaf = CstUtils.findLeafNodeAtOffset(root, document.textDocument.offsetAt(range.start));
-  return leaf ? quickFixesOf({ node: leaf.astNode, range, document, catalog }) : [];
+  if (!leaf) return [];
+  const marked = { node: leaf.astNode, range, document, catalog };
+  const { hint = '' } = (data ?? {}) as Partial<DiagnosticData>;
+  return [...fixesFromHint(String(code), hint, marked), ...(quickFixesOf?.(marked) ?? [])];
 }
 
 /** Adds the value to the list of its axis. */
@@ -77,6 +86,33 @@ function addValue({ node }: Marked): QuickFix[] {
   if (!argument || !last) return [];
   const text = sourceText(argument.value);
   return [{ title: `Add \`${text}\` to \`${sourceText(vary as AstNode)}\``, edits: insertAfter(last, `, ${text}`) }];
+}
+
+/** Writes `div` in the indices of a statement, and in the variables that they read. */
+function divideIntegers({ node }: Marked): QuickFix[] {
+  const statement = AstUtils.getContainerOfType(node, ast.isBodyStatement);
+  // The set grows while it is read.
+  const parts = new Set(
+    statement
+      ? nodesIn(statement)
+          .filter(ast.isAxisArgument)
+          .map(({ value }) => value)
+      : [],
+  );
+  for (const part of parts) {
+    const variable = ast.isNameReference(part) ? part.target?.ref : undefined;
+    if (ast.isLetDeclaration(variable) && ast.isBlock(variable.$container)) parts.add(variable.value);
+    if (ast.isArithmetic(part)) parts.add(part.left).add(part.right);
+    if (ast.isGroup(part)) parts.add(part.items[0]);
+  }
+  const edits = [...parts].filter(ast.isArithmetic).flatMap(({ operator, left, $cstNode }) => {
+    const start = spanOf(left)?.end ?? 0;
+    const sign = operator === '/' && leavesOf($cstNode).find(({ text, offset }) => text === '/' && offset >= start);
+    if (!sign) return [];
+    const blankAt = (offset: number): string => (/\s/.test(sign.root.fullText[offset]) ? '' : ' ');
+    return TextEdit.replace(sign.range, `${blankAt(sign.offset - 1)}div${blankAt(sign.end)}`);
+  });
+  return edits.length > 0 ? [{ title: 'Replace `/` by `div`', edits }] : [];
 }
 
 /** Writes `search` instead of `vary`, for one line each. */

@@ -2,7 +2,7 @@
  * Code actions: quick fixes from diagnostics and from the syntax tree, `source.fixAll` for fixes that are certain,
  * refactorings of the selection, and `source.organizeImports`. Every fix is tried before it is offered.
  */
-import { Cancellation, type LangiumDocument } from 'langium';
+import { Cancellation, type LangiumDocument, TextDocument } from 'langium';
 import type { CodeActionProvider } from 'langium/lsp';
 import {
   type CodeAction,
@@ -82,10 +82,10 @@ export class SynclineCodeActionProvider implements CodeActionProvider {
     const actions = diagnostics.map(async (diagnostic) => {
       const found = [...carriedFixes(diagnostic), ...quickFixesFor(diagnostic, document, this.catalogs(document))];
       const silence = suppressionFixes(diagnostic, document);
-      const fixes = await this.working(document, diagnostic, found, token);
+      const fixes = await this.working(document, diagnostic, distinctFixes(found, document), token);
       return [
         ...this.playing(document, diagnostic),
-        ...[...fixes, ...silence].map(({ title, edits }, index) => ({
+        ...[...fixes.filter(hasNewTitle), ...silence].map(({ title, edits }, index) => ({
           title,
           kind: CodeActionKind.QuickFix,
           diagnostics: [diagnostic],
@@ -124,6 +124,16 @@ function organize(document: LangiumDocument): CodeAction[] {
   if (edits.length === 0) return [];
   return [{ title: 'Organize imports', kind: CodeActionKind.SourceOrganizeImports, ...editing(document, edits) }];
 }
+
+/** A diagnostic can carry the fix that also follows from its hint. */
+function distinctFixes(fixes: readonly QuickFix[], { textDocument }: LangiumDocument): QuickFix[] {
+  if (fixes.length < 2) return [...fixes];
+  const results = fixes.map(({ edits }) => TextDocument.applyEdits(textDocument, [...edits]));
+  return fixes.filter((_, index) => results.indexOf(results[index]) === index);
+}
+
+const hasNewTitle = (fix: QuickFix, index: number, all: readonly QuickFix[]): boolean =>
+  all.findIndex(({ title }) => title === fix.title) === index;
 
 const fixesOf = ({ data }: Diagnostic): readonly Fix[] => ((data ?? {}) as Partial<DiagnosticData>).fixes ?? [];
 

@@ -9,6 +9,8 @@ import { isTypoOf } from '../semantics/names/nearest.ts';
 
 export interface TriedFix extends Pick<Fix, 'isCertain' | 'isLikely'> {
   readonly edits: readonly TextEdit[];
+  /** Whether it moves text that could not be checked at its old place. */
+  readonly movesText?: boolean;
 }
 
 export type IssuesOf = (text: string) => Promise<readonly PlacedIssue[]>;
@@ -63,6 +65,7 @@ export async function workingFixes<F extends TriedFix>(
       (code === 'syntax' && !hasLikelyFix && !fix.isCertain) ||
       // A certain fix can copy text that has a second mistake, as in `x -= g ** 2`.
       (isWritten(start) &&
+        !(fix.movesText && hasLikelyFix) &&
         !(fix.isCertain && hasLikelyFix && start > target) &&
         (code === issue.code || OF_WRONG_TEXT.test(code)));
     const isTypo = issue.code === 'name/unknown' && isSureTypoOf(document.getText(issue.range), fix.edits[0].newText);

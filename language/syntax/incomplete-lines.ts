@@ -17,8 +17,17 @@ const ORDERS: Readonly<Record<string, string>> = {
   Use: 'the line is `use kind(…) as name`',
 };
 
-export function orderOfOperation({ found, message, wanted, rule }: SyntaxSpot): SyntaxIssue | undefined {
+export function orderOfOperation({ found, message, wanted, rule, previous }: SyntaxSpot): SyntaxIssue | undefined {
   if (!found || !/^(on|using|with|steps|from|to|as)$/.test(wanted ?? '')) return undefined;
   const order = ORDERS[rule];
-  return order === undefined ? undefined : expecting(wanted, simpleError('syntax', message, order));
+  if (order === undefined) return undefined;
+  const issue = expecting(wanted, simpleError('syntax', message, order));
+  const endsLine = found.image === '}' || found.startLine !== previous?.endLine;
+  if (wanted !== 'using' || !endsLine || !previous) return issue;
+  // The mark covers the last character.
+  const fixes = ['ring', 'direct'].map((algorithm) => ({
+    title: `Add \`using ${algorithm}\``,
+    replacement: `${previous.image.slice(-1)} using ${algorithm}`,
+  }));
+  return { ...issue, fixes, isBehindPrevious: true };
 }

@@ -26,6 +26,8 @@ export interface IssueData {
   readonly isExplained?: boolean;
   /** The name of a switch without links, which another topology of the file can link. */
   readonly unlinkedSwitch?: string;
+  /** Whether a `train` line lacks `using`. */
+  readonly lacksAlgorithm?: true;
 }
 
 export interface Fix {
@@ -47,6 +49,7 @@ export interface Finding {
   /** `error` if absent. Experiments with warnings can run. */
   readonly severity?: Severity;
   readonly message: string;
+  /** The editor offers what it asks for in backticks as a quick fix, as for "add `fold: true`" and "remove `split`". */
   readonly hint?: string;
   readonly data?: IssueData;
   /** Index of the statement that causes the problem, in a body written in the language. */

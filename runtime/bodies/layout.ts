@@ -2,6 +2,7 @@
  * Resolves names in the body of a topology while it runs: arrays of ranks or switches, and inserted topologies. Ranks
  * have numbers from 0. Switches are -1, -2, ... until the number of ranks is known, and then follow the ranks.
  */
+import { indexHint } from '../base/expr/lists.ts';
 
 /** `node gpu[2, 4]`: consecutive vertices. The last index varies fastest. */
 export interface NodeArray {
@@ -103,7 +104,9 @@ function instanceIndex(found: Placeable, indices: readonly number[]): number {
   let place = 0;
   dims.forEach((side, d) => {
     if (!isIndex(indices[d], side)) {
-      throw new EndError(`expected an index in 0 .. ${side - 1} of \`${name}\`, found ${indices[d]}`);
+      throw new EndError(
+        `expected an index in 0 .. ${side - 1} of \`${name}\`, found ${indices[d]}${indices[d] > 0 ? indexHint(indices[d]) : ''}`,
+      );
     }
     place = place * side + indices[d];
   });

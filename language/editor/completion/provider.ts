@@ -66,7 +66,9 @@ export class SynclineCompletionProvider implements CompletionProvider {
     if (columns.length > 0) return CompletionList.create(columns);
     // Elsewhere these characters open no completion; `/` may be a division.
     if (PATH_CHARACTERS.includes(params.context?.triggerCharacter ?? '')) return CompletionList.create([]);
-    if (params.context?.triggerCharacter === ' ' && !BEFORE_VALUE.test(lineBefore(textDocument.getText(), offset))) {
+    // VS Code repeats the first trigger character when it asks again for an incomplete list, as for `100 Mb`.
+    const line = lineBefore(textDocument.getText(), offset);
+    if (params.context?.triggerCharacter === ' ' && !/\d ?[A-Za-zµμ/]+$/.test(line) && !BEFORE_VALUE.test(line)) {
       return CompletionList.create([]);
     }
     return this.offersAt(document, params);

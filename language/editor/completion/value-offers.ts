@@ -169,7 +169,13 @@ function kindOffers(node: ast.NameReference, category: Category | undefined, cat
   return [
     ...declared.map(declarationOffer),
     ...functions.map(fnOffer),
-    ...kinds.map((kind) => kindOffer(kind, catalog)),
+    ...kinds.map((kind) => {
+      const offer = kindOffer(kind, catalog);
+      // Among the kinds of all categories, `compr` finds the compressors.
+      return category
+        ? offer
+        : { ...offer, filter: `${kind.name} ${kind.category}${offer.filter?.slice(kind.name.length) ?? ''}` };
+    }),
   ];
 }
 

@@ -101,7 +101,9 @@ export function checkTraining(
   });
   const findingsAt = (pick: Pick): readonly Placed[] => {
     const { parts, found = [] } = fitAt(pick) ?? {};
-    if (!parts || found.some(isError)) return found;
+    if (!parts) return found;
+    if (found.some(isError))
+      return found.map((one) => (one.finding.data?.lacksAlgorithm ? atTopology(one, operation, parts) : one));
     const isHarmless = ({ finding: { stepRatio } }: Placed): boolean =>
       stepRatio !== undefined &&
       isStabilizedBySchedule(boundPart(parts, 'optimizer')!, stepRatio, stepLimitAt(run, pick, columns));
@@ -121,6 +123,16 @@ export function checkTraining(
   const checkpointsAt = (pick: Pick) => checkpointFindings(kindsAt(pick), run, pick, columns, context);
   reportFindings(varied, context, timedPicks, checkpointsAt, FEW_MODELS);
   return points;
+}
+
+/** A missing `using` is one mistake of the line, however many optimizers need it. */
+function atTopology(found: Placed, { topology }: ast.Train, parts: ReadonlyMap<Part, CheckedKind>): Placed {
+  if (!topology) return found;
+  const workers = boundPart(parts, 'workers');
+  const algorithm = workers?.descriptor.facts(workers.values).isAsynchronous ? 'parameterServer' : 'ring';
+  const clause = `using ${algorithm}`;
+  const fix = { title: `Add \`${clause}\``, replacement: `${topology.$cstNode?.text} ${clause}`, isLikely: true };
+  return { finding: found.finding, node: topology, fixes: [fix] };
 }
 
 function checkpointFindings(

@@ -7,7 +7,7 @@
 import { type AstNode, AstUtils } from 'langium';
 import type { AnyDescriptor, BoundKind, Catalog, Category, KindsByCategory } from '../../../runtime/api/descriptor.ts';
 import type { Expr, KindValue } from '../../../runtime/api/expr.ts';
-import type { Finding } from '../../../runtime/api/issue.ts';
+import type { Finding, Fix } from '../../../runtime/api/issue.ts';
 import type { Column } from '../../../runtime/api/plan.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { isKindValue } from '../../../runtime/base/expr/evaluate.ts';
@@ -55,6 +55,8 @@ export interface KindPart extends Part {
 export interface Placed {
   readonly finding: AdvisedFinding;
   readonly node: ast.Expression;
+  /** Instead of those that follow from the finding. */
+  readonly fixes?: readonly Fix[];
   /** The axis whose item is marked. */
   readonly axis?: string;
   /** The statement of a body that is marked instead of the node. */
@@ -131,7 +133,7 @@ function* issuesAtPicks(
     }
   }
   const issues: SpottedIssue[] = [];
-  for (const { finding: found, node, axis, inBody, isOfExperiment, pick, nOthers } of said.values()) {
+  for (const { finding: found, node, axis, inBody, isOfExperiment, pick, nOthers, fixes: own } of said.values()) {
     if (found.isBaseline && !hasOnlyBaselines) continue;
     const affected = picksByCode.get(found.code);
     if (affected && !holdsInWholeSweep(node, pick, affected, picks)) continue;
@@ -145,7 +147,7 @@ function* issuesAtPicks(
       .join(', ');
     const message = where === '' ? finding.message : `${finding.message} (${where})`;
     const cause = experiment && { stops: experiment, related: [{ node, message: 'used here' }] };
-    const fixes = inBody ? gridFixes(inBody, finding) : withArguments(node, finding, catalog);
+    const fixes = own ?? (inBody ? gridFixes(inBody, finding) : withArguments(node, finding, catalog));
     const severity = finding.severity ?? 'error';
     issues.push({
       ...simpleError(finding.code, message, finding.hint, fixes),

@@ -12,6 +12,7 @@ import * as ast from '../../generated/ast.ts';
 import { type SpottedIssue, sourceText } from '../context.ts';
 import { warning } from '../issues.ts';
 import { referredAxis } from '../lines/labelled-axis.ts';
+import { billionsAsBytes } from '../values/billions-as-bytes.ts';
 import { passedBitsOrBytes } from '../values/bits-or-bytes.ts';
 import { type Origin, originsOf } from '../values/origins.ts';
 import { describePick, type Pick, type Varied } from '../values/picks.ts';
@@ -50,7 +51,7 @@ export function* reviewArguments(
   const unused = new Map<ast.Argument | ast.Expression, SpottedIssue | null>();
   /** By call or name of a kind; `null` once it has fitted the run. */
   const misfits = new Map<ast.Expression, Candidate | null>();
-  const rates = new Map<AstNode, SpottedIssue>();
+  const oddUnits = new Map<AstNode, SpottedIssue>();
   const knownArguments = new Map<ast.Call, Map<string, ReturnType<typeof argumentsOf>>>();
 
   function cachedArguments(call: ast.Call, name: string): ReturnType<typeof argumentsOf> {
@@ -97,7 +98,9 @@ export function* reviewArguments(
       const value = { node: argument.value, caller, usedAt };
       const isReported = why && !originsOf(value, { items: null }).every(({ node }) => isSwitchedOff(node, param));
       if (param.kind === 'bandwidth')
-        for (const issue of passedBitsOrBytes(value, name, catalog)) rates.set(issue.spot.node, issue);
+        for (const issue of passedBitsOrBytes(value, name, catalog)) oddUnits.set(issue.spot.node, issue);
+      if (param.kind === 'bytes' && param.or === 'workload' && !why)
+        for (const issue of billionsAsBytes(value)) oddUnits.set(issue.spot.node, issue);
       recordUse(argument, isReported ? () => unusedIssue(argument, name, why, usedAt, setting) : undefined);
       if (!why) for (const inner of review.inner.get(name) ?? []) visit(value, inner, pick);
     }
@@ -114,7 +117,7 @@ export function* reviewArguments(
     }
   }
   const ofLength = [...misfits.values()].flatMap((candidate) => candidate?.issue ?? []);
-  return [...ofLength, ...rates.values(), ...[...unused.values()].flatMap((issue) => issue ?? [])];
+  return [...ofLength, ...oddUnits.values(), ...[...unused.values()].flatMap((issue) => issue ?? [])];
 }
 
 /** Whether an argument restates a default that leaves a feature out, such as `jitter: 0` or `split: shared`. */

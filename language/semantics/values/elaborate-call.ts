@@ -46,6 +46,7 @@ import { outOfRange, replaceLikelyBy, replaceSafelyBy, simpleError, unknownName 
 import { type CalledAxis, calledAxis } from '../lines/axis-items.ts';
 import { figureAsFunction } from '../lines/figure-at-point.ts';
 import { selectedBy } from '../lines/labelled-axis.ts';
+import { appliedAmongArguments } from '../methods/applied-kind.ts';
 import { hintToMeasure } from '../methods/elaborate-body-measure.ts';
 import { elaborateMethodCall } from '../methods/elaborate-word.ts';
 import { methodAround } from '../methods/method-around.ts';
@@ -97,6 +98,11 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
   if (called) return elaborateAxisCall(node, called, context);
   const descriptor = descriptorOfCall(node, context.catalog);
   if (descriptor) {
+    const applied = appliedAmongArguments(node, descriptor, context);
+    if (applied) {
+      context.report(applied);
+      return BROKEN;
+    }
     return { type: kindType(descriptor.category), expr: elaborateKind(node, descriptor, context) };
   }
   const name = calleeName(node);
@@ -215,7 +221,11 @@ function elaborateArguments(node: ast.Call, descriptor: AnyDescriptor, context: 
     if (!match) {
       reportUnknownParam(descriptor, argument, context);
       const isTuple = ast.isGroup(argument.value) && argument.value.items.length > 1;
-      const mayBeOption = ast.isNameReference(argument.value) && !expectationAt(argument.value, context.catalog);
+      // An option can be written like a call, as in `dirichlet(0.1)`.
+      const callee = ast.isCall(argument.value) ? argument.value.callee : undefined;
+      const isUnknownCall = ast.isNameReference(callee) && !resolveName(callee, context.catalog);
+      const mayBeOption =
+        (ast.isNameReference(argument.value) || isUnknownCall) && !expectationAt(argument.value, context.catalog);
       if (!isTuple && !mayBeOption) elaborate(argument.value, context);
       continue;
     }

@@ -25,6 +25,7 @@ import { elaborateIndex, elaborateName } from '../names/elaborate-name.ts';
 import { attributeOfPython } from '../names/functions-elsewhere.ts';
 import { referredName } from '../names/referred-name.ts';
 import { resolveName } from '../names/resolve.ts';
+import { visibleDeclarations } from '../names/visible-declarations.ts';
 import {
   BOOLEAN,
   describeType,
@@ -91,6 +92,13 @@ export function elaborate(node: ast.Expression | undefined, context: Context): E
       const ofPython = attributeOfPython(node);
       if (ofPython) {
         context.report(ofPython);
+        return BROKEN;
+      }
+      const owner = sourceText(node.target);
+      if (visibleDeclarations(node).some((one) => ast.isExperiment(one) && one.name === owner)) {
+        const message = `the results of the experiment \`${owner}\` cannot be read by its name, because experiments are independent`;
+        const hint = `compare points of one experiment with \`${referredName(node)}[axis: value]\`; the collective cannot be an axis, so compare each collective with a formula`;
+        context.report({ ...simpleError('type/mismatch', message, hint), spot: { node } });
         return BROKEN;
       }
       const isFigure = context.phase === 'result' || context.phase === 'constant';

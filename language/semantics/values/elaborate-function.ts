@@ -11,19 +11,20 @@ import { elaborateFnCall } from '../bodies/elaborate-fn.ts';
 import { checkAvailable, elaborateBySignature } from '../bodies/elaborate-given-function.ts';
 import { elaborateListCall } from '../bodies/list-operations.ts';
 import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
+import { axesOf } from '../expectation.ts';
 import { checkConstantArguments } from '../functions/check-constant-arguments.ts';
 import { listOverloadOf } from '../functions/lookup.ts';
 import { orderedArguments } from '../functions/ordered-arguments.ts';
 import { usageOf } from '../functions/param-types.ts';
 import { functionTable, type Overload } from '../functions/table.ts';
-import { simpleError } from '../issues.ts';
+import { replaceBy, simpleError } from '../issues.ts';
 import { asList } from '../methods/conversions.ts';
 import { elaboratePrimitive } from '../methods/elaborate-word.ts';
 import { methodAround } from '../methods/method-around.ts';
 import { elaborateFn, imported } from '../names/elaborate-name.ts';
 import { BOOLEAN, describeType, fits, isNumber, numberOf, PURE_NUMBER, type Type, UNKNOWN, VECTOR } from '../types.ts';
 import { elaborate, isDefined, isPureNumber } from './elaborate-expression.ts';
-import { elaborateFold } from './elaborate-fold.ts';
+import { elaborateFold, overArgument } from './elaborate-fold.ts';
 
 export function elaborateOwnFunction(node: ast.Call, declaration: ast.FnDeclaration, context: Context): Elaborated {
   const recursion = context.recursion?.declaration === declaration ? context.recursion : undefined;
@@ -69,9 +70,17 @@ function elaborateMath(node: ast.Call, fn: FunctionInfo, context: Context): Elab
       functionTable()
         .get(fn.name)
         ?.some(({ is }) => is === 'fold');
-    const overAxis = isFold ? `, or over an axis \`${fn.name}(${sourceText(args[0].node)}, over: …)\`` : '';
+    const axes = axesOf(AstUtils.getContainerOfType(node, ast.isExperiment)).map(({ name }) => name);
+    const hasAxes = context.phase === 'result' && axes.length > 0;
+    const fold = isFold && `${fn.name}(${sourceText(args[0].node)}, ${overArgument(hasAxes ? axes : ['…'])})`;
+    const overAxis = fold ? `, or over ${axes.length > 1 ? 'axes' : 'an axis'} \`${fold}\`` : '';
     context.report({
-      ...simpleError('argument/count', message, `\`${usageOf(fn.name, fn.params)}\`${overAxis}`),
+      ...simpleError(
+        'argument/count',
+        message,
+        `\`${usageOf(fn.name, fn.params)}\`${overAxis}`,
+        fold && hasAxes ? [replaceBy(fold)] : [],
+      ),
       spot: { node },
     });
     return BROKEN;

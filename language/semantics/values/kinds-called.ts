@@ -54,3 +54,12 @@ export function dashedKindAt(
 /** Why a kind has no parameter for what other software calls `name`, if it follows from the others. */
 export const impliedHint = ({ implied = [] }: AnyDescriptor, name: string): string | undefined =>
   implied.find(({ names }) => names.includes(plainName(name)))?.hint;
+
+/** The argument that means the same as `name: value`; empty if the kind needs none. */
+export function impliedReplacement({ implied = [] }: AnyDescriptor, name: string, value: string): string | undefined {
+  const { replacements = {} } = implied.find(({ names }) => names.includes(plainName(name))) ?? {};
+  const word = value.replaceAll('"', '');
+  const template: string | undefined = replacements[Object.hasOwn(replacements, word) ? word : '*'];
+  const isOperand = template?.includes('$ ') && /\W/.test(value);
+  return template?.replace('$', () => (isOperand ? `(${value})` : value));
+}

@@ -15,7 +15,7 @@ import { isMisspelling } from '../names/nearest.ts';
 import { referredName } from '../names/referred-name.ts';
 import { abbreviates } from '../names/same-words.ts';
 import { placeOf } from '../names/unknown-kind.ts';
-import { impliedHint } from './kinds-called.ts';
+import { impliedHint, impliedReplacement } from './kinds-called.ts';
 import { settingElsewhere } from './settings-elsewhere.ts';
 
 /** The parameters that have this name in any spelling, or are called so elsewhere. */
@@ -112,6 +112,8 @@ export function unknownParameter(
   if (kind.category === 'optimizer' && name === 'maximize')
     return { ...issueWith('optimizers always minimize; negate the `loss` of the problem instead'), spot };
   const implied = impliedHint(kind, name);
+  const replacement = impliedReplacement(kind, name, sourceText(argument.value));
+  if (replacement) return { ...issueWith(implied), fixes: [replaceLikelyBy(replacement)], spot: { node: argument } };
   if (implied) return { ...issueWith(implied), spot };
   const wider = widerKind(call, kind, catalog);
   if (wider) {

@@ -4,7 +4,7 @@ import type { BodyStatement } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
 import { listCallName } from '../expr/call-names.ts';
 import { asList } from '../expr/list-functions.ts';
-import { negativeIndexHint } from '../expr/lists.ts';
+import { indexHint } from '../expr/lists.ts';
 import { type BodyRuntime, compile, drawsRandomly, type Slots, slotOf } from './compile-expr.ts';
 import { BodyError, type Frame, type Run, spend } from './interpreter.ts';
 import { checkListLength, keptCopy } from './list-memory.ts';
@@ -23,7 +23,7 @@ export function compileAssignment(statement: Assignment, slots: Slots, runtime: 
       list = list[index] as unknown[];
       index = path[depth](frame) as number;
       if (!Number.isInteger(index) || index < 0 || index >= list.length) {
-        const message = `expected an index in 0 .. ${list.length - 1} of \`${name}\`, found ${index}${negativeIndexHint(index)}`;
+        const message = `expected an index in 0 .. ${list.length - 1} of \`${name}\`, found ${index}${indexHint(index)}`;
         throw new BodyError('body/index', at, message);
       }
     }

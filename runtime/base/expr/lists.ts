@@ -10,11 +10,12 @@ export function itemAt(list: Value, index: Value): Value {
   if (!Array.isArray(list)) throw new EvaluationError(`an index needs a list, found ${describeValue(list)}`);
   const place = asNumber(index, '[ ]');
   if (Number.isInteger(place) && place >= 0 && place < list.length) return list[place];
-  throw new EvaluationError(`expected an index in 0 .. ${list.length - 1}, found ${place}${negativeIndexHint(place)}`);
+  throw new EvaluationError(`expected an index in 0 .. ${list.length - 1}, found ${place}${indexHint(place)}`);
 }
 
-/** The end of an error message for Python's `path[-1]`; empty for other indices. */
-export function negativeIndexHint(index: number): string {
+/** The end of an error message for Python's `path[-1]`, and for `leaf[h / 4]`; empty for other indices. */
+export function indexHint(index: number): string {
+  if (Number.isFinite(index) && !Number.isInteger(index)) return '; integer division is written `div`';
   if (!Number.isInteger(index) || index >= 0) return '';
   return `; to count from the end, write \`list[length(list) - ${-index}]\``;
 }

@@ -12,7 +12,12 @@ the value depends on further axes, these are fixed at their first value, which t
   params: {
     x: { kind: 'axis', doc: 'The horizontal axis.' },
     y: { kind: 'axis', doc: 'The vertical axis.' },
-    value: { kind: 'figure', isAmount: true, doc: 'The quantity that the colour shows.' },
+    value: {
+      kind: 'figure',
+      isAmount: true,
+      doc: 'The quantity that the colour shows.',
+      calledElsewhere: ['color', 'colour', 'fill', 'z'],
+    },
     scale: scaleParam('the colours'),
     ...TITLE_PARAM,
     ...FIGURE_PARAMS,

@@ -41,6 +41,10 @@ encodes zeros with fewer bits.
     {
       names: ['bits', 'nbits', 'numbits'],
       hint: 'b bits per value, including the sign, are `2 ^ (b - 1) - 1` levels: write `levels: 127` for 8 bits',
+      replacements: {
+        ...Object.fromEntries([2, 3, 4, 5, 6, 7, 8, 16].map((bits) => [bits, `levels: ${2 ** (bits - 1) - 1}`])),
+        '*': 'levels: 2 ^ ($ - 1) - 1',
+      },
     },
   ],
   examples: ['qsgd', 'qsgd(levels: 1)', 'qsgd(levels: 256)'],

@@ -59,12 +59,18 @@ export const parallel = defineDivision({
     {
       names: ['gpus', 'numgpus', 'ngpus', 'worldsize'],
       hint: 'the topology sets the number of GPUs, as in `on h100(nodes: 4)`; remove it',
+      replacements: { '*': '' },
     },
     {
       names: ['precision', 'dtype', 'mixedprecision'],
       hint: 'plans use bf16 mixed precision by default; `products`, `weights` and `gradients` set other data types',
+      replacements: { bf16: '', bfloat16: '', fp16: '', float16: '', fp8: 'products: fp8' },
     },
-    { names: ['bf16', 'fp16'], hint: 'plans use 16-bit mixed precision by default; remove it' },
+    {
+      names: ['bf16', 'fp16'],
+      hint: 'plans use 16-bit mixed precision by default; remove it',
+      replacements: { true: '' },
+    },
     {
       names: ['gradientaccumulationsteps', 'gradientaccumulation', 'gradaccum', 'nummicrobatches', 'microbatches'],
       hint: 'the number of micro-batches is `batch` divided by `microBatch` and the data-parallel size; set `batch` instead',
@@ -72,6 +78,7 @@ export const parallel = defineDivision({
     {
       names: ['dp', 'dpsize', 'data', 'dataparallel', 'dataparallelsize', 'dataparalleldegree'],
       hint: 'the data-parallel size is the number of ranks divided by `tensor`, `context` and `pipeline`, so remove this argument',
+      replacements: { '*': '' },
     },
   ],
   doc: `The data-parallel size is the number of ranks divided by the sizes of \`tensor\`, \`context\` and \`pipeline\` parallelism.

@@ -36,6 +36,7 @@ Links of different dimensions may differ in bandwidth and latency.
     {
       names: ['rows', 'cols', 'columns', 'width', 'height', 'x', 'y', 'z'],
       hint: 'write the sides first, without names: `mesh(4, 4, …)`',
+      replacements: { '*': '$' },
     },
   ],
   calledElsewhere: ['grid'],

@@ -38,6 +38,7 @@ is the sum of the formulas for its dimensions.`,
     {
       names: ['rows', 'cols', 'columns', 'width', 'height', 'x', 'y', 'z'],
       hint: 'write the sides first, without names: `torus(4, 4, …)`',
+      replacements: { '*': '$' },
     },
   ],
   examples: [

@@ -361,6 +361,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
     {
       names: ['staleness', 'maxstaleness', 'tau'],
       hint: 'write `barrier: boundedStaleness(4)` to limit it, or `delay: fixed(4)` for a constant one',
+      replacements: { '*': 'barrier: boundedStaleness($)' },
     },
   ],
   examples: [

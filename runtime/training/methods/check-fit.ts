@@ -246,13 +246,13 @@ function checkNetwork(
   }
   if (reducesToo && !reduces) {
     const message = `\`${name}\` also averages over all workers, but no all-reduce algorithm is given`;
-    return [{ code, message, hint: 'add `using` and an algorithm' }];
+    return [{ code, message, hint: 'add `using` and an algorithm', data: { lacksAlgorithm: true } }];
   }
   if ((talks === 'server' || talks === 'everyone') && hasNetwork && !reduces) {
     const message = `\`${name}\` needs an all-reduce algorithm to communicate over this network, found none`;
     const hint =
       'add `using ring`, or `using parameterServer` for asynchronous workers, or choose an optimizer that gossips';
-    return [{ code, message, hint }];
+    return [{ code, message, hint, data: { lacksAlgorithm: true } }];
   }
   if (talks === 'none' && hasNetwork) {
     return [{ code, message: `\`${name}\` is not distributed, so it cannot use a network`, hint: 'remove `on`' }];

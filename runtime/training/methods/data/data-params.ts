@@ -31,7 +31,7 @@ export const SAMPLING_PARAMS = {
     doc: 'How samples are distributed over the workers.',
     default: 'shared',
     choices: SPLITS,
-    calledElsewhere: ['iid', 'noniid', 'heterogeneity'],
+    calledElsewhere: ['iid', 'noniid', 'heterogeneity', 'partition', 'partitioner'],
   },
 } as const satisfies Params;
 
