@@ -18,6 +18,7 @@ import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
 import { withDelegate } from '../../runtime/bodies/with-delegate.ts';
 import { halvesOf } from '../../runtime/collectives/schedule/collective-refusal.ts';
 import { networkOfGroup, unfitGroups } from '../../runtime/collectives/schedule/in-groups.ts';
+import { LEFT_TO_THE_RUN, PluginFault } from '../../runtime/sdk/validation/plugin-fault.ts';
 import { contentKey } from '../queries/keys.ts';
 import { perObjectInSteps } from '../queries/per-object.ts';
 import { collectivesOfStep, type Sent } from '../semantics/estimates/sent-in-step.ts';
@@ -202,6 +203,7 @@ export function* buildPair(
       : descriptor.build(network, values);
     return { network, schedule };
   } catch (error) {
+    if (error instanceof PluginFault && error.hint === LEFT_TO_THE_RUN) return undefined;
     const refusal = refusalOf(error);
     // The body may reject the assumed size and accept the sizes of the run.
     return isSized && !isSent && refusal.code === 'body/require' ? undefined : { refusal };

@@ -79,7 +79,7 @@ export const DECLARATION_WORDS: readonly KeywordDoc[] = [
   },
   {
     word: 'let',
-    summary: 'Declares a constant; inside an experiment, a column of its results.',
+    summary: 'Declares a constant; inside an experiment, a column of its results. `let (a, b) = …` unpacks a tuple.',
     example: 'let speedup = time[alg: base] / time',
     snippet: 'let ${1:name} = $0',
   },

@@ -26,8 +26,17 @@ export {
   type SampleGroup,
   type Spread,
 } from '../api/chart.ts';
-export type { Clock, Failures, Pace, Served } from '../api/clock.ts';
-export type { Collective, Rooted } from '../api/collective.ts';
+export type { Clock, Failures, MatmulTimes, Pace, Served } from '../api/clock.ts';
+export type {
+  ByPlace,
+  Cluster,
+  ClusterMessage,
+  ClusterPart,
+  ClusterRun,
+  ClusterTimes,
+  ReducedRun,
+} from '../api/cluster.ts';
+export type { AllToAll, Collective, Loads, Rooted } from '../api/collective.ts';
 export { type DatasetDescriptor, type DatasetShape, defineDataset, type SplitDataset } from '../api/dataset.ts';
 export type {
   AlgorithmCandidate,
@@ -38,6 +47,7 @@ export type {
   Category,
   Citation,
   Descriptor,
+  KindsByCategory,
   Param,
   Params,
   PlainValue,
@@ -90,7 +100,7 @@ export type {
 } from '../api/method.ts';
 export { defineOptimizer } from '../api/method.ts';
 export { defineMetric, type MeasuredRun, type MetricDescriptor } from '../api/metric.ts';
-export type { Grid, Network, NetworkShape } from '../api/network.ts';
+export type { Grid, Network, NetworkShape, PartialNodes } from '../api/network.ts';
 export type { Note, NoteFields } from '../api/note.ts';
 export type { Operation } from '../api/operations.ts';
 export type {
@@ -108,13 +118,16 @@ export { PLUGIN_API_VERSION, type Plugin } from '../api/plugin.ts';
 export type { BetweenSites, FullDivision, Gpu, Interruptions, Placed, TrainingChoices } from '../api/pretraining.ts';
 export { type Division, type DivisionDescriptor, defineDivision } from '../api/pretraining.ts';
 export type {
+  GradientOrigin,
   Layer,
+  LocalData,
   Mode,
   Path,
   Problem,
   ProblemDescriptor,
   ProblemFacts,
   ProblemMetric,
+  ProblemSetting,
   Role,
   SamplingFacts,
 } from '../api/problem.ts';
@@ -210,6 +223,7 @@ export type {
   Message,
   OverlapDescriptor,
   Product,
+  RecordedSteps,
   StepPart,
   TimedLayer,
   Workload,

@@ -1,9 +1,11 @@
 /** Where the hint of a kind names an argument, the first quick fix writes it. No fix drops a value that the user gave. */
+
 import assert from 'node:assert/strict';
 import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { offeredFor } from '../language/editor/offered-fixes.ts';
 import { analyze } from '../language/marks.ts';
+import { sampleGenerated } from '../size.ts';
 
 import { type Arguments, argumentsIn, callOf, otherValues } from './settings/arguments.ts';
 import { EXPERIMENTS, OWN_TRIALS } from './settings/experiments.ts';
@@ -51,7 +53,7 @@ describe('the hints of built-in kinds', () => {
   const kinds = builtinCatalog.kinds.filter(
     ({ category, name }) => EXPERIMENTS[category].length > 0 && name !== 'fromTorch',
   );
-  for (const kind of kinds) {
+  for (const kind of sampleGenerated(kinds, { reduced: 70, complete: 25 })) {
     it(`are the first fixes for the ${kind.category} \`${kind.name}\``, async () => {
       const unfollowed: string[] = [];
       for (const param of Object.keys(kind.params)) {

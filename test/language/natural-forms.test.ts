@@ -164,6 +164,22 @@ describe('`let (a, b)`', () => {
   }
 });
 
+describe('a rename beside an unfinished line', () => {
+  const unfinished = (name: string): string =>
+    `algorithm a {\n  let ${name} = 2\n  let half =\n  for k in 0 ..< depth { step { } }\n  for k in depth - 1 .. 0 by -1 { }\n}`;
+
+  it('is refused if the parser skips a use', () =>
+    assert.rejects(renamed(unfinished('de|pth'), 'levels'), /a syntax error hides whether line \d/));
+
+  it('works if the error cannot hide a use', async () => {
+    const rest = `\n${unfinished('depth')}`;
+    assert.equal(
+      await renamed(`fn f() { let de|pth = 1 return depth }${rest}`, 'd'),
+      `fn f() { let d = 1 return d }${rest}`,
+    );
+  });
+});
+
 describe('a fold over several axes', () => {
   const RUN = `${TRAIN} for a * b * c steps`;
 

@@ -95,7 +95,7 @@ export function createPluginCalls(
 
   return {
     ask(call) {
-      const key = argumentsKey([call.category, call.kind, call.fn, call.args]);
+      const key = argumentsKey([call.category, call.kind, call.fn, call.args, call.methods]);
       const reply = replies.get(key) ?? (background ? tryBriefly(call, key, background) : waitFor(call));
       if (!reply) {
         background?.onPending();

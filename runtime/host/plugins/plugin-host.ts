@@ -14,7 +14,8 @@ import { type FaultData, PluginFault } from '../../sdk/validation/plugin-fault.t
 import { timeoutOf } from './config.ts';
 import { isDebugged } from './is-debugged.ts';
 import { type BackgroundCalls, createPluginCalls, type PluginCalls } from './plugin-calls.ts';
-import { type FromProcess, type KindData, packed } from './protocol.ts';
+import { type Call, type FromProcess, type KindData, packed } from './protocol.ts';
+import { type MethodCall, withStubs } from './result-methods.ts';
 import { type Bridge, type BridgeOptions, startBridge } from './start-bridge.ts';
 import { transitOf } from './transit.ts';
 
@@ -58,14 +59,23 @@ export function createPluginHost(options: BridgeOptions): PluginHost {
     ref: PluginRef,
     described: Extract<FromProcess, { op: 'loaded' }>,
   ): PluginContent => {
-    const ask = (kind: AnyDescriptor | FunctionDescriptor, fn: string, args: readonly unknown[]): unknown => {
-      const sent = packed(args, (inner) => refs.get(inner)) as unknown[];
-      const call = { category: kind.category, kind: kind.name, fn, args: sent };
-      return transitOf(call).receive(calls.ask(call), args);
+    const ask = (
+      kind: AnyDescriptor | FunctionDescriptor,
+      fn: string,
+      args: readonly unknown[],
+      methods: readonly MethodCall[] = [],
+    ): unknown => {
+      const sent = packed({ args, methods }, (inner) => refs.get(inner)) as Pick<Call, 'args' | 'methods'>;
+      const call = { category: kind.category, kind: kind.name, fn, ...sent };
+      return transitOf(call).receive(calls.ask(call), args, (method) => ask(kind, fn, args, [...methods, method]));
     };
     const remoteOf = ({ data, functions }: KindData): unknown => {
-      const remote = { ...data } as unknown as AnyDescriptor;
-      const asked = functions.map((fn) => [fn, (...args: unknown[]) => ask(remote, fn, args)]);
+      const params = withStubs(data.params, (method) => ask(remote, 'params', [], [method]));
+      const remote = { ...data, params } as unknown as AnyDescriptor;
+      // A generator cannot pause another process, so checks call `build` instead.
+      const asked = functions
+        .filter((fn) => fn !== 'buildInSlices')
+        .map((fn) => [fn, (...args: unknown[]) => ask(remote, fn, args)]);
       return Object.assign(remote, Object.fromEntries(asked));
     };
     const kinds = described.kinds.map((one) => guarded(checkDescriptor(remoteOf(one)), ref.module));

@@ -25,6 +25,7 @@ import {
   type ToProcess,
   unpacked,
 } from './protocol.ts';
+import { callMethod, type MethodCall } from './result-methods.ts';
 import { createSourceFinder } from './source-of-kind.ts';
 import { transitOf } from './transit.ts';
 
@@ -62,11 +63,11 @@ async function answer(message: ToProcess): Promise<FromProcess> {
   return { op: 'loaded', ...described, files, packageFiles: loader.allFiles().slice(files.length) };
 }
 
-async function called({ category, kind, fn, args }: Call): Promise<FromProcess> {
+async function called({ category, kind, fn, args, methods = [] }: Call): Promise<FromProcess> {
   const descriptor = category === 'function' ? functionNamed(kind) : await find(category, kind);
   await loadLargeFiles(args);
   const given = (await unpacked(args, find)) as unknown[];
-  const sent = run(descriptor, fn, given);
+  const sent = run(descriptor, fn, given, (await unpacked(methods, find)) as MethodCall[]);
   const size = sizeOf(sent, 'what it gave back');
   if (size > LONGEST_ANSWER) throw new PluginFault(`expected an answer of at most 8 MB, found ${megabytes(size)}`);
   return { op: 'result', value: sent, size };
@@ -78,11 +79,16 @@ function functionNamed(name: string): FunctionDescriptor {
   return { ...fn, apply: (...args) => checkedResult(fn, fn.apply(...args)) };
 }
 
-function run(descriptor: AnyDescriptor | FunctionDescriptor, fn: string, args: readonly unknown[]): unknown {
+function run(
+  descriptor: AnyDescriptor | FunctionDescriptor,
+  fn: string,
+  args: readonly unknown[],
+  methods: readonly MethodCall[],
+): unknown {
   try {
     const functions = descriptor as unknown as Record<string, (...args: unknown[]) => unknown>;
     return transitOf({ category: descriptor.category, fn }).send(
-      () => functions[fn](...args),
+      () => methods.reduce(callMethod, fn === 'params' ? descriptor.params : functions[fn](...args)),
       (method) => process.send?.({ op: 'entered', method } satisfies FromProcess),
     );
   } catch (error) {

@@ -3,7 +3,8 @@
 import type { AnyDescriptor, BoundKind, Category } from '../../api/descriptor.ts';
 import type { FunctionDescriptor } from '../../api/function.ts';
 import type { PluginRef } from '../../api/plugin.ts';
-import type { FaultData } from '../../sdk/validation/plugin-fault.ts';
+import { type FaultData, PluginFault } from '../../sdk/validation/plugin-fault.ts';
+import { type MethodCall, withoutMethods } from './result-methods.ts';
 
 /** A descriptor without its functions, and their names. */
 export interface KindData {
@@ -16,6 +17,8 @@ export interface Call {
   readonly kind: string;
   readonly fn: string;
   readonly args: readonly unknown[];
+  /** Calls of functions in the result, each in the result of the one before. The last one gives the answer. */
+  readonly methods?: readonly MethodCall[];
 }
 
 export type ToProcess = { readonly op: 'load'; readonly ref: PluginRef } | { readonly op: 'call'; readonly call: Call };
@@ -37,11 +40,21 @@ export type FromProcess =
   | { readonly op: 'fault'; readonly fault: FaultData; readonly files: readonly string[] };
 
 export function dataOfKind(kind: AnyDescriptor | FunctionDescriptor): KindData {
-  const entries = Object.entries(kind);
+  const entries = Object.entries(kind.category === 'function' ? kind : { ...kind, params: dataOfParams(kind) });
   return {
     data: Object.fromEntries(entries.filter(([, value]) => typeof value !== 'function')),
     functions: entries.filter(([, value]) => typeof value === 'function').map(([name]) => name),
   };
+}
+
+/** `keep` becomes a call of `params`. Completion cannot wait for a process, so `columnNames` is left out. */
+function dataOfParams({ name: kind, params }: AnyDescriptor): unknown {
+  const entries = Object.entries(params).map(([name, { columnNames: _columnNames, ...param }]) => {
+    if (param.digest)
+      throw new PluginFault(`\`${name}\` of \`${kind}\` has \`digest\`, which only built-in kinds support`);
+    return [name, withoutMethods(param)];
+  });
+  return Object.fromEntries(entries);
 }
 
 /** A bound kind in a message: the receiver looks up its descriptor by name. */

@@ -1,7 +1,7 @@
 /** Lists the transfers of a schedule, to send it between processes without its functions. */
 import type { Schedule, Transfers } from '../../api/schedule.ts';
 import { countTransfers, writeOut } from '../../collectives/schedule/write-out.ts';
-import { PluginFault } from '../../sdk/validation/plugin-fault.ts';
+import { LEFT_TO_THE_RUN, PluginFault } from '../../sdk/validation/plugin-fault.ts';
 
 /** Maximum number of transfers for checks while the user types. Larger schedules are checked in a run. */
 const MOST_TRANSFERS = 100_000;
@@ -14,9 +14,12 @@ export interface TransitSchedule {
 /** @throws PluginFault if the schedule is too large. */
 export function transitSchedule(schedule: Schedule): TransitSchedule {
   const n = countTransfers(schedule);
-  if (n > MOST_TRANSFERS) throw new PluginFault(`a schedule of ${n} transfers is too large to be checked before a run`);
-  const { nRanks, nChunks, nSteps, stepsPerPhase, paths } = schedule;
-  const frame = { nRanks, nChunks, nSteps, stepsPerPhase, ...(paths && { paths }) };
+  if (n > MOST_TRANSFERS)
+    throw new PluginFault(`a schedule of ${n} transfers is too large to be checked before a run`, {
+      hint: LEFT_TO_THE_RUN,
+    });
+  const { nRanks, nSwitches, nChunks, nSteps, stepsPerPhase, paths } = schedule;
+  const frame = { nRanks, nChunks, nSteps, stepsPerPhase, ...(nSwitches && { nSwitches }), ...(paths && { paths }) };
   return { schedule: frame, transfers: writeOut(schedule) };
 }
 

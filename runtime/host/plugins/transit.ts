@@ -2,6 +2,7 @@
  * Results of plugins that are not plain data: how the process of a plugin sends them, and what the checker makes of
  * them.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { BoundKind } from '../../api/descriptor.ts';
 import type { Schedule } from '../../api/schedule.ts';
@@ -10,21 +11,28 @@ import { checkTrainedLayer } from '../../sdk/validation/check-workload.ts';
 import { PluginFault } from '../../sdk/validation/plugin-fault.ts';
 import { ShapeError } from '../../training/neural/shape.ts';
 import { type Call, type KindInTransit, packed } from './protocol.ts';
+import { type MethodCall, withoutMethods, withStubs } from './result-methods.ts';
 import { scheduleOf, type TransitSchedule, transitSchedule } from './transit-schedule.ts';
 
 interface Transit {
   /** `call` runs the function of the plugin. `enter` is told before a method of its result runs. */
   send(call: () => unknown, enter: (method: string) => void): unknown;
   /** `args` are those of the call in the checker. */
-  receive(sent: unknown, args: readonly unknown[]): unknown;
+  receive(sent: unknown, args: readonly unknown[], callMethod: (method: MethodCall) => unknown): unknown;
 }
 
 const AS_IT_IS: Transit = { send: (call) => call(), receive: (sent) => sent };
 
+const WITH_METHODS: Transit = {
+  send: (call) => withoutMethods(call()),
+  receive: (sent, _args, callMethod) => withStubs(sent, callMethod),
+};
+
 /** For results that contain kinds of the values, such as the accelerator of a division. */
 const WITH_KINDS: Transit = {
   send: (call) => packed(call(), () => undefined),
-  receive: (sent, [values]) => withDescriptors(sent, Object.values(values ?? {}).flat()),
+  receive: (sent, args) =>
+    withDescriptors(sent, [...args, ...args.flatMap((one) => Object.values(one ?? {})).flat()] as BoundKind[]),
 };
 
 function withDescriptors(sent: unknown, given: readonly (Partial<BoundKind> | undefined)[]): unknown {
@@ -80,15 +88,23 @@ const LAYER: Transit = {
   },
 };
 
-const TRANSITS: Readonly<Record<string, Transit>> = {
-  'algorithm build': {
-    send(call, enter) {
-      const schedule = call() as Schedule;
-      enter('emit');
-      return transitSchedule(schedule);
-    },
-    receive: (sent) => scheduleOf(sent as TransitSchedule),
+const SCHEDULE: Transit = {
+  send(call, enter) {
+    const schedule = call() as Schedule;
+    enter('emit');
+    return transitSchedule(schedule);
   },
+  receive: (sent) => scheduleOf(sent as TransitSchedule),
+};
+
+const TRANSITS: Readonly<Record<string, Transit>> = {
+  'algorithm build': SCHEDULE,
+  'algorithm buildInHalves': SCHEDULE,
+  'optimizer facts': WITH_METHODS,
+  'workers facts': WITH_METHODS,
+  'workers sends': WITH_METHODS,
+  'workers compressing': WITH_KINDS,
+  'workers compressedBy': WITH_KINDS,
   'layer train': LAYER,
   'division divide': WITH_KINDS,
   'division accelerator': WITH_KINDS,

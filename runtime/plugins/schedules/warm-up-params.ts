@@ -30,6 +30,7 @@ export const STEPS_PARAM = {
   min: 1,
   optional: true,
   defaultsToRunLength: true,
+  calledElsewhere: ['total', 'total_steps', 'num_training_steps', 't_max'],
   doc: 'Total number of steps, including the warm-up. By default the length of the run, if that is known before it starts.',
   suggestions: ['1000', '10000'],
 } as const satisfies Params[string];

@@ -21,6 +21,7 @@ const RECORDS = ['shape', 'facts'];
 /** Functions without a placeholder, which throw. The checker reports the error where the kind is used. */
 const WITHOUT_STAND_IN = [
   'build',
+  'buildInHalves',
   'simulate',
   'measure',
   'write',
@@ -46,8 +47,8 @@ const LISTS = ['needs', 'read'];
 /** `kind` throws PluginFaults. */
 export function withFaultsAsFindings(kind: AnyDescriptor): AnyDescriptor {
   const functions = kind as unknown as Record<string, AnyFunction | undefined>;
-  // `read` of a measurement takes its values, that of a program the text of a file.
-  const takesText = (fn: string): boolean => fn === 'read' && kind.category === 'program';
+  // `read` of a measurement takes its values; for a program or a workload, it takes the text of a file.
+  const takesText = (fn: string): boolean => fn === 'read' && ['program', 'workload'].includes(kind.category);
   const findings = (ask: () => readonly Finding[]): readonly Finding[] => {
     try {
       return ask();

@@ -24,6 +24,9 @@ export class PluginFault extends EvaluationError {
   }
 }
 
+/** The hint of a fault that only says that a result is too large for the checker. */
+export const LEFT_TO_THE_RUN = 'the run checks it';
+
 export type FaultPlace = SourcePlace;
 
 /** The error as plain data, for other processes. */

@@ -19,6 +19,7 @@ const PARTS = [
   (i: number) =>
     `/** Network ${i}. */\ntopology pod${i} = torus(${2 + (i % 3)}, 4, bandwidth: rate${i % 4}, latency: 150 ns)\n\n`,
   (i: number) => `let rate${i % 5} = ${10 + i} GB/s // of pod${i}\n`,
+  (i: number) => `/** Two rates. */\nlet (slow${i}, rate${i % 5}) = (1 GB/s, ${10 + i} GB/s)\n`,
   (i: number) => `let twice${i} = rate${i % 5} * 2 let half${i} = rate${(i + 1) % 5} / 2\n`,
   (i: number) => `algorithm ring${i} = multitree(rule: paper)\n/* loose\n   comment ${i} */\n`,
   (i: number) =>

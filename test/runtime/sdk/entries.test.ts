@@ -50,17 +50,19 @@ describe('the modules for plugins', () => {
       assert.ok(`define${category[0].toUpperCase()}${category.slice(1)}` in ENTRIES['syncline/plugin'], category);
   });
 
-  it('have every value that a built-in kind imports', () => {
+  it('have every value and type that a built-in kind imports', () => {
     const files = readdirSync(KINDS, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
+    const declared = new Set(readFileSync('runtime/sdk/plugin.ts', 'utf8').match(/\w+/g));
     const missing = files.flatMap((name) => {
       const file = path.posix.join(KINDS, ...name.split(path.sep));
       return [...readFileSync(file, 'utf8').matchAll(IMPORT)].flatMap(([, isType, names, target]) => {
         const entry = entryOf(importedBy(file, target));
-        if (isType || !entry) return [];
-        const values = names.split(',').map((one) => one.trim().split(' ')[0]);
-        return values
-          .filter((one) => one && one !== 'type' && !(one in ENTRIES[entry]))
-          .map((one) => `${one} of ${name}`);
+        if (!entry) return [];
+        // The other modules are the files that the kinds import.
+        const hasType = (one: string): boolean => entry !== 'syncline/plugin' || declared.has(one);
+        return [...names.matchAll(/(type )?(\w+)[^,]*/g)]
+          .filter(([, isOwnType, one]) => !(isType || isOwnType ? hasType(one) : one in ENTRIES[entry]))
+          .map(([, , one]) => `${one} of ${name}`);
       });
     });
     assert.deepEqual(missing, [], 'export these in runtime/sdk/plugin.ts');
@@ -97,7 +99,17 @@ console.log([...passed].join());`;
   });
 
   itLong('give the same results under other names, without an installed package', () => {
-    const more = ['layers/dense', 'divisions/parallel', 'accelerators/gpus/h100', 'workloads/models/llama3-8b'];
+    const more = [
+      'layers/dense',
+      'divisions/parallel',
+      'accelerators/gpus/h100',
+      'workloads/models/llama3-8b',
+      'algorithms/multitree',
+      'algorithms/hierarchical',
+      'workers/workers',
+      'optimizers/diloco',
+      'datasets/from-csv',
+    ];
     const all = { ...files };
     for (const name of more) copy(`${KINDS}/${name}.ts`, all);
     const plugin = `${imports([...copied, ...more])}
@@ -111,6 +123,17 @@ experiment training {
   train task with rule for 5 steps
   vary (task, rule) = [(network([dense(4, 3)], data: iris), adam(lr: 0.1)), (network([mydense(4, 3)], data: iris), myadam(lr: 0.1))]
   expect min(loss, over: task) == max(loss, over: task)
+}
+experiment trees {
+  allgather 1 MiB on torus(2, 4, bandwidth: 16 GB/s) using alg
+  vary alg = [multitree, mymultitree, hierarchical, myhierarchical]
+  expect time[alg: multitree] == time[alg: mymultitree] and time[alg: hierarchical] == time[alg: myhierarchical]
+}
+experiment distributed {
+  train softmaxRegression(iris) with rule across pool on ring(4, bandwidth: 1 MB/s) using ring for 4 steps
+  vary rule = [diloco(inner: sgd(0.1), period: 2), mydiloco(inner: sgd(0.1), period: 2)]
+  vary pool = [workers(4, compressor: qsgd), myworkers(4, compressor: qsgd)]
+  expect min(loss * wallClock, over: [rule, pool]) == max(loss * wallClock, over: [rule, pool])
 }
 experiment pretraining {
   pretrain model with how on net

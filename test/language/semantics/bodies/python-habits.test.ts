@@ -48,7 +48,7 @@ describe('Python in an algorithm', () => {
     'require list[item:3] == [3]',
     'require list[0 .. 1] == [4, 2]',
     'if true { list.append(min(list)) }\nrequire list == [4, 2, 3, 2]',
-    'let (a, b) = [(1, 2 s)][0]\nrequire a == 1 and b == 2 s',
+    'let a, b = [(1, 2 s)][0]\nrequire a == 1 and b == 2 s',
   ]) {
     it(`fixes ${lines.split('\n')[0]}`, async () => expectIssues(await afterFix(file(lines))));
   }
