@@ -250,10 +250,12 @@ function isNamedList(node: ast.LetDeclaration, context: Context): boolean {
 
 function columnOf(node: ast.LetDeclaration, context: Context): Column | undefined {
   const { type, expr } = elaborateColumn(node, undefined, context);
-  if (type.is === 'kind' || type.is === 'list') {
+  if (type.is === 'kind' || (type.is === 'list' && expr)) {
     const message =
       'a column holds numbers, conditions or names; declare a topology or an algorithm outside the experiment';
-    context.report({ ...simpleError('type/mismatch', message), spot: { node, property: 'value' } });
+    const hint =
+      type.is === 'list' ? 'a list is only valid if another line reads it; `vary` sweeps over its values' : undefined;
+    context.report({ ...simpleError('type/mismatch', message, hint), spot: { node: node.value } });
     return undefined;
   }
   const calls = expr ? fallibleCalls(expr) : [];

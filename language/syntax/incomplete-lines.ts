@@ -25,9 +25,9 @@ export function orderOfOperation({ found, message, wanted, rule, previous }: Syn
   const endsLine = found.image === '}' || found.startLine !== previous?.endLine;
   if (wanted !== 'using' || !endsLine || !previous) return issue;
   // The mark covers the last character.
-  const fixes = ['ring', 'direct'].map((algorithm) => ({
-    title: `Add \`using ${algorithm}\``,
-    replacement: `${previous.image.slice(-1)} using ${algorithm}`,
+  const fixes = ['using ring', 'using direct'].map((clause) => ({
+    title: `Add \`${clause}\``,
+    replacement: `${previous.image.slice(-1)} ${clause}`,
   }));
   return { ...issue, fixes, isBehindPrevious: true };
 }

@@ -73,7 +73,10 @@ function printInBody(node: ast.BodyStatement): string {
   if (ast.isRequire(node)) {
     return `require ${print(node.condition)}${node.message === undefined ? '' : ` "${node.message}"`}`;
   }
-  if (ast.isFor(node)) return `for ${printIterations(node.iterations)} ${printBlock(node.body)}`;
+  if (ast.isFor(node)) {
+    const filter = node.filter ? ` if ${printExpression(node.filter)}` : '';
+    return `for ${printIterations(node.iterations)}${filter} ${printBlock(node.body)}`;
+  }
   if (ast.isWhile(node)) return `while ${print(node.condition)} ${printBlock(node.body)}`;
   if (ast.isIf(node)) return printIf(node);
   if (ast.isReturn(node)) return `return ${print(node.value)}`;

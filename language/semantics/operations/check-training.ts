@@ -129,8 +129,7 @@ export function checkTraining(
 function atTopology(found: Placed, { topology }: ast.Train, parts: ReadonlyMap<Part, CheckedKind>): Placed {
   if (!topology) return found;
   const workers = boundPart(parts, 'workers');
-  const algorithm = workers?.descriptor.facts(workers.values).isAsynchronous ? 'parameterServer' : 'ring';
-  const clause = `using ${algorithm}`;
+  const clause = workers?.descriptor.facts(workers.values).isAsynchronous ? 'using parameterServer' : 'using ring';
   const fix = { title: `Add \`${clause}\``, replacement: `${topology.$cstNode?.text} ${clause}`, isLikely: true };
   return { finding: found.finding, node: topology, fixes: [fix] };
 }

@@ -46,7 +46,7 @@ describe('workers and networks of a training run', () => {
       experiment b { train bowl with gossip on pod using ring for 10 steps }
                                                          ^^^^ warning train/no-effect \`using\` has no effect
       experiment c { train bowl with sgd(lr: 0.1) on pod for 10 steps }
-                                     ^^^^^^^^^^^^ optimizer/network \`sgd\` needs an all-reduce algorithm
+                                                     ^^^ optimizer/network \`sgd\` needs an all-reduce algorithm
       experiment d { train bowl with sgd(lr: 0.1) across workers(8) on pod using ring for 10 steps }
                                                                  ^ workers/count expected 4, found 8
       experiment f { train bowl with gossip across workers(4, delay: geometric(mean: 3)) on pod for 10 steps }

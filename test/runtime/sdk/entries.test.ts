@@ -131,7 +131,7 @@ experiment trees {
 }
 experiment distributed {
   train softmaxRegression(iris) with rule across pool on ring(4, bandwidth: 1 MB/s) using ring for 4 steps
-  vary rule = [diloco(inner: sgd(0.1), period: 2), mydiloco(inner: sgd(0.1), period: 2)]
+  vary rule = [diloco(sgd(0.1), sgd(1), period: 2), mydiloco(sgd(0.1), sgd(1), period: 2)]
   vary pool = [workers(4, compressor: qsgd), myworkers(4, compressor: qsgd)]
   expect min(loss * wallClock, over: [rule, pool]) == max(loss * wallClock, over: [rule, pool])
 }

@@ -32,7 +32,7 @@ const GUESSES: readonly (readonly [string, string])[] = [
   [withOptimizer('sgd(0.1, epochs: 5)'), '`for 5 epochs`'],
   [withOptimizer('adam(0.1, rate: cosine(5))'), '`schedule: cosine(5)`'],
   [withProblem('softmaxRegression(iris, validation: 20%)'), '`softmaxRegression(…, data: prepared(…, validation: '],
-  [withProblem('softmaxRegression(iris, partition: sorted)'), '`split: sorted`'],
+  [withProblem('softmaxRegression(iris, sharding: sorted)'), '`split: sorted`'],
   [withWorkers('compressor: errorFeedback(signs)'), '`across workers(…, errorFeedback: '],
   [withOptimizer('sgd(0.1, decay: 0.99)'), '`weightDecay`'],
   [withProblem('mlp(32, data: digits)'), '`deepNetwork`?'],

@@ -112,9 +112,9 @@ describe('types in expressions', () => {
                   ^^^^ type/mismatch this list takes a plain number, found a condition
     `));
 
-  it('that are tuples are only valid in lists', () =>
+  it('that are tuples are no operands', () =>
     expectIssues(`
-      let a = (1, 2)
+      let a = (1, 2) * 3
               ^^^^^^ type/mismatch a tuple is only valid in a list, as in
     `));
 

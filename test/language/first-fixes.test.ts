@@ -1,8 +1,8 @@
 /** The first quick fixes turn a first guess into what it means. Where that cannot be written, no fix changes the meaning. */
 import assert from 'node:assert/strict';
-import { expectIssues } from '../marks.ts';
-import { atCursor, complete, services } from './editor-harness.ts';
-import { afterFirstFixes, errorsIn, offeredFor } from './offered-fixes.ts';
+import { atCursor, complete, services } from './editor/editor-harness.ts';
+import { afterFirstFixes, errorsIn, offeredFor } from './editor/offered-fixes.ts';
+import { expectIssues } from './marks.ts';
 
 const experiment = (...lines: readonly string[]): string => `experiment e {\n${lines.join('\n')}\n}`;
 const train = (rest: string, ...lines: readonly string[]): string =>
