@@ -1,4 +1,6 @@
 /** `syncline/plugin/nccl`: the logs and constants of NCCL. */
+
+export { MOST_RANKS_SEARCHED } from '../collectives/packing/pack-rings.ts';
 export { benchmarkCommand, debugCommand } from './advice/commands.ts';
 export { accessControlAdvice, cardsCommand, passingAdvice, vendorTools } from './advice/tools.ts';
 export { collapseIn, dipIn, setbacksIn } from './diagnosis/shapes.ts';
@@ -24,6 +26,5 @@ export { machineOfNetwork } from './model/machine-of-network.ts';
 export { type NcclProtocol, RING_STEPS, TREE_STEPS } from './model/nccl-latencies.ts';
 export { ncclProtocol, timeWithNcclCosts } from './model/schedule-time.ts';
 export { nameOf, type Way, waysOf } from './model/time-law.ts';
-export { MOST_RANKS_SEARCHED } from './model/traffic.ts';
 export { keepOfTraces } from './traces/read-profile.ts';
 export { recordedStepsIn } from './traces/recorded-steps.ts';

@@ -19,7 +19,10 @@ export function ringsOnPartialNodes(nodes: PartialNodes, nChannels: number): rea
   if (known?.length === nChannels) return known;
   const hops = hopsOfChannels(nodes, nChannels);
   const paths = nodes.ranks.map((ranks, node) => {
-    const inOrder = hops[node].map(({ exit }, nth) => pathBetween(ranks, hops.at(node - 1)![nth].entry, exit));
+    const entries = hops.at(node - 1)!.map(({ entry }) => entry);
+    const preferred = hops[node].map(({ exit }) => exit);
+    const exits = nodes.usesOwnNics ? exitsApartFrom(entries, preferred) : preferred;
+    const inOrder = exits.map((exit, nth) => pathBetween(ranks, entries[nth], exit));
     return nodes.mesh ? spreadOverMesh(inOrder) : inOrder;
   });
   const rings = Array.from({ length: nChannels }, (_, nth) => paths.flatMap((ofNode) => ofNode[nth]));
@@ -96,6 +99,17 @@ function hopsOfChannels(nodes: PartialNodes, nChannels: number): readonly (reado
     chosen.push(rotations[nConflicts.indexOf(Math.min(...nConflicts))]);
   }
   return chosen;
+}
+
+/** A ring cannot leave a node at the rank where it has entered, so such a channel trades its exit with another one. */
+function exitsApartFrom(entries: readonly number[], preferred: readonly number[]): readonly number[] {
+  const exits = [...preferred];
+  for (const [nth, entry] of entries.entries()) {
+    if (exits[nth] !== entry) continue;
+    const other = exits.findIndex((exit, channel) => exit !== entry && entries[channel] !== entry);
+    if (other >= 0) [exits[nth], exits[other]] = [exits[other], entry];
+  }
+  return exits;
 }
 
 /** Visits `ranks` cyclically from `entry`, and `exit` last if it is another rank. */

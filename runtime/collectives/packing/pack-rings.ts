@@ -11,13 +11,23 @@ export interface PackedRing {
   readonly paths: readonly (readonly number[])[];
 }
 
+/** The search for rings on any cables takes up to a second on this many ranks. */
+export const MOST_RANKS_SEARCHED = 32;
 /** Partial rings that one search looks at. On eight ranks, that is nearly always all that can win. */
 const MOST_TRIED = 1000;
 /** On more ranks, fewer rings are tried, because each takes milliseconds. */
 const MOST_RANKS_IN_DETAIL = 16;
 
-/** Each ring visits the `nodeSize` consecutive ranks of a node one after the other, over the links that are `isInside`. */
-export function packRings(network: Network, nodeSize: number, isInside: Uint8Array): readonly Weighted<PackedRing>[] {
+/**
+ * Each ring visits the `nodeSize` consecutive ranks of a node one after the other, over the links that are `isInside`.
+ * With `nParts`, the rings share this number of equal parts of the message.
+ */
+export function packRings(
+  network: Network,
+  nodeSize: number,
+  isInside: Uint8Array,
+  nParts?: number,
+): readonly Weighted<PackedRing>[] {
   const { nRanks } = network.shape;
   const cheapest = (prices: Float64Array): Choice<PackedRing> | undefined => {
     const anywhere = cheapestHops(network, prices);
@@ -38,7 +48,8 @@ export function packRings(network: Network, nodeSize: number, isInside: Uint8Arr
   const between = bandwidth.reduce((sum, own, link) => sum + (isInside[link] || from[link] >= nRanks ? 0 : own), 0);
   const ofNodes = between > 0 ? (between * nodeSize) / nRanks : Number.POSITIVE_INFINITY;
   const least = 1 / Math.min(ofNodes, ...ofRanks);
-  const units = nRanks <= MOST_RANKS_IN_DETAIL ? [12, 60, 210] : [12, 60];
+  const tried = nRanks <= MOST_RANKS_IN_DETAIL ? [12, 60, 210] : [12, 60];
+  const units = nParts ? [nParts] : tried;
   return balanceLinks({ bandwidth, sizes: [1], units, least, cheapest })?.[0] ?? [];
 }
 

@@ -15,6 +15,8 @@ export interface Placement {
   readonly links?: Int32Array;
   /** Whether messages without a routing take the paths of `network`, whose ties can break differently from the fabric's. */
   readonly keepsPaths?: boolean;
+  /** Whether they take its choice among parallel links, because other messages were spread over the remaining ones. */
+  readonly keepsLanes?: boolean;
 }
 
 /** With the vertices and links of the fabric. */

@@ -1,16 +1,17 @@
 /** A job with the flows of its connections, and the load that they put on the links. */
+
 import type { Network } from '../../api/network.ts';
-import type { Flow, FlowsOf } from '../../api/routing.ts';
+import type { Flow } from '../../api/routing.ts';
 import type { Schedule, TransferSink } from '../../api/schedule.ts';
 import { checkFlowCount } from '../../collectives/schedule/fabric-limits.ts';
 import { TooLargeError } from '../../collectives/schedule/size-limit.ts';
 import { inverse } from '../../networks/arrange/arrange.ts';
 import { balancedPaths, hasUnequalPlanes, type PlaneTrial } from '../../networks/routing/balance-planes.ts';
-import { degradedRouter, fabricRouter, type Routing, speedsUnder } from '../../networks/routing/fabric-router.ts';
+import type { Routing } from '../../networks/routing/fabric-router.ts';
 import { countPlanes, pathsOnPlanes } from '../../networks/routing/planes.ts';
-import { createRouter } from '../../networks/routing/routing.ts';
 import { isClearlyShorter, trialTime } from '../flow/path-trial.ts';
-import type { Job, Placement } from './job.ts';
+import type { Job } from './job.ts';
+import { jobRouter } from './job-router.ts';
 
 /** A flow in the arrays that the simulation reads. */
 export interface PackedFlow extends Flow {
@@ -32,21 +33,9 @@ export interface RoutedJob extends Job {
 const PER_JOB = 2 ** 20;
 
 /** `nth` is the place of the job in its experiment. @throws TooLargeError */
-export function routeJob(job: Job, nth: number, network: Network, routing: Routing | undefined): RoutedJob {
-  const foreign = new Set(job.placement.links?.subarray(job.placement.network.from.length));
-  const routerAt = (speeds: Float64Array) =>
-    degradedRouter(
-      network,
-      routing,
-      speeds.map((speed, link) => (foreign.has(link) ? 0 : speed)),
-    );
-  const usual = job.placement.keepsPaths && !routing ? plannedRouter(job.placement) : fabricRouter(network, routing);
-  const onOwnLinks = foreign.size > 0 ? routerAt(speedsUnder(network, [])) : undefined;
-  const flowsOf: FlowsOf = (src, dst, connection) => {
-    const found = usual(src, dst, connection);
-    const leavesJob = onOwnLinks && found.some(({ links }) => Array.from(links).some((link) => foreign.has(link)));
-    return (leavesJob && onOwnLinks(src, dst, connection)) || found;
-  };
+export function routeJob(job: Job, nth: number, cables: Network, routing: Routing | undefined): RoutedJob {
+  const network = cables.beforeFallback ?? cables;
+  const { flowsOf, routerAt, usesFallback } = jobRouter(job.placement, cables, routing);
   const counted = { nFlows: 0, nLinks: 0 };
   const routed = job.connections.map(({ src, dst, channel, path }) => {
     const found = path ? [{ links: path }] : flowsOf(src, dst, nth * PER_JOB + channel);
@@ -60,7 +49,8 @@ export function routeJob(job: Job, nth: number, network: Network, routing: Routi
   const isByChannels = job.connections.some(({ channel }) => channel !== 0);
   const takesTurns = isByChannels || routing !== undefined || network.shape.spread === 'inTurn';
   const spread = isByChannels ? onPlanes : onBalancedPlanes;
-  const flows = alternatesPlanes && takesTurns && countPlanes(network) > 1 ? spread(job, network, routed) : routed;
+  const hasPlanes = alternatesPlanes && takesTurns && !usesFallback && countPlanes(network) > 1;
+  const flows = hasPlanes ? spread(job, network, routed) : routed;
   const flowsAt: RoutedJob['flowsAt'] = (speeds) => {
     const around = routerAt(speeds);
     return job.connections.map(({ src, dst, channel, path }, c) => {
@@ -71,16 +61,6 @@ export function routeJob(job: Job, nth: number, network: Network, routing: Routi
     });
   };
   return { ...job, flows, flowsAt };
-}
-
-/** The paths of the network for which a job was planned, with the numbers of the fabric. */
-function plannedRouter({ network, vertices, links }: Placement): FlowsOf {
-  const route = createRouter(network);
-  const inJob = vertices && inverse(vertices);
-  return (src, dst) => {
-    const path = route(inJob?.[src] ?? src, inJob?.[dst] ?? dst);
-    return [{ links: links ? path.map((link) => links[link]) : path }];
-  };
 }
 
 /** Moves the connections that the routing has given one path to the planes of their channels. */

@@ -34,6 +34,8 @@ function placesIn(network: Network): LinkPlaces {
   const { nRanks, groups } = shape;
   if (shape.partialNodes && network.isInsideHost)
     return placesOfPartialNodes(network, shape.partialNodes, network.isInsideHost);
+  if (groups?.rails && network.isInsideHost)
+    return { isInside: network.isInsideHost, nCards: groups.size, nNodes: nRanks / groups.size };
   const isInside = new Uint8Array(from.length);
   if (!groups || groups.size === nRanks) return { isInside: isInside.fill(1), nCards: 1, nNodes: 1 };
   const nodeOf = nodesOfVertices(network, groups.size);

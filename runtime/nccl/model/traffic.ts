@@ -37,9 +37,6 @@ function loadOfChannels({ gpus, nodes, fabric }: NcclMachine, channels: number |
 
 const times = (factor: number, { inside, card }: Load): Load => ({ inside: factor * inside, card: factor * card });
 
-/** The search for rings on any cables takes up to a second on this many ranks. */
-export const MOST_RANKS_SEARCHED = 32;
-
 /** Whether no rings use every cable of such full meshes equally. Those of the search load the busiest one more. */
 export const lacksRings = ({ gpus, nodes }: Pick<NcclMachine, 'gpus' | 'nodes'>): boolean =>
   nodes > 1 && gpus > 1 && (gpus % 2 === 1 || (gpus % 4 === 2 && nodes % 2 === 1));

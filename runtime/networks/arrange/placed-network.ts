@@ -1,7 +1,7 @@
 /** A network as seen by some of its ranks: a placed job, a group of workers, or the senders of a round. */
 import type { Cluster } from '../../api/cluster.ts';
 import { checkSize } from '../../api/limits.ts';
-import type { Network, NetworkShape } from '../../api/network.ts';
+import type { FallbackPaths, Network, NetworkShape } from '../../api/network.ts';
 import { buildNetwork } from '../build/network-builder.ts';
 import { inverse } from './arrange.ts';
 import { placedStructure } from './placed-structure.ts';
@@ -20,11 +20,21 @@ export function placedNetwork(whole: Network, ranks: readonly number[]): Network
     ...links,
     // In a placement of a placement, the idle ranks of both are idle.
     placement: inner ? { whole: inner.whole, ranks: ranks.map((rank) => inner.ranks[rank]) } : { whole, ranks },
+    ...(whole.fallbackPaths && { fallbackPaths: renumberedPaths(whole.fallbackPaths, numberOf) }),
     ...(linkClass && { linkClass }),
     ...(rated && { rated }),
     ...(shape.reduces && { reducers: Uint8Array.from(vertices.subarray(ranks.length), canReduce) }),
   };
 }
+
+const renumberedPaths = (paths: FallbackPaths, numberOf: Int32Array): FallbackPaths => ({
+  ...paths,
+  links: paths.links.map((link) => ({
+    ...link,
+    from: numberOf[link.from] ?? link.from,
+    to: numberOf[link.to] ?? link.to,
+  })),
+});
 
 /** For each vertex of `placedNetwork`, its number in the whole network. */
 export function placedVertices({ nRanks, nSwitches }: NetworkShape, ranks: readonly number[]): Int32Array {

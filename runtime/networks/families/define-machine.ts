@@ -12,6 +12,7 @@ import {
   type PodValues,
   partsOfPod,
   podShape,
+  spinesBetweenRails,
   UNIT_PARAMS,
   unusedBetweenNodes,
 } from './pod.ts';
@@ -77,6 +78,7 @@ export function defineMachine(machine: MachineSpec): TopologyDescriptor {
 overhead of that library.
 
 **Spines** With \`nodesPerUnit\`, each rail has a leaf switch per unit of nodes, and spines above them, where \`routes ecmp\` can collide.
+A job whose nodes take part with different rails can also send between rails; see \`placed\`.
 
 - **Ranks** \`m g\` for m nodes of g GPUs, node by node.`,
     cites,
@@ -134,7 +136,9 @@ overhead of that library.
     shape: (values) => shapeOf(machine, values),
     build: (values) => {
       const shape = shapeOf(machine, values);
-      const network = { ...buildPod(podOf(machine, values)), shape };
+      const pod = podOf(machine, values);
+      const fallbackPaths = spinesBetweenRails(pod);
+      const network = { ...buildPod(pod), shape, ...(fallbackPaths && { fallbackPaths }) };
       if (shape.reduces !== 'some') return network;
       return {
         ...network,

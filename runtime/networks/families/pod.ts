@@ -1,7 +1,7 @@
 /** Shape and links of nodes with a switch each, whose ranks are on rails: a switch, or leaves and spines, for each place in a node. */
 import type { Params } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
-import type { Network, NetworkShape } from '../../api/network.ts';
+import type { FallbackLink, FallbackPaths, Network, NetworkShape } from '../../api/network.ts';
 import { type UnusedArguments, unusedIf } from '../../api/usage.ts';
 import { addCable } from '../build/cable.ts';
 import { buildNetwork } from '../build/network-builder.ts';
@@ -33,6 +33,24 @@ export function buildPod(values: PodValues): Network {
       }
     }
   });
+}
+
+/**
+ * One switch without latency above the top switches of all rails. It carries whatever these can receive, so only the
+ * uplinks of leaves limit messages between rails. `undefined` with fewer than two rails.
+ */
+export function spinesBetweenRails(values: PodValues): FallbackPaths | undefined {
+  const { nUnits, nSpines, hasNodes, hasRails } = partsOfPod(values);
+  if (!hasNodes || !hasRails) return undefined;
+  const { nRanks, nSwitches } = podShape(values);
+  const spines = nRanks + nSwitches;
+  const nPorts = nUnits > 1 ? nUnits : values.nodes;
+  const cable = { bandwidth: nPorts * values.networkBandwidth, latency: 0, linkClass: 'fabric' };
+  const links: FallbackLink[] = [];
+  for (let top = spines - values.gpus * Math.max(1, nSpines); top < spines; top++) {
+    links.push({ ...cable, from: top, to: spines }, { ...cable, from: spines, to: top });
+  }
+  return { kind: 'spines', nSwitches: 1, links };
 }
 
 /** What the form of a pod depends on. */
@@ -145,6 +163,7 @@ export function nameInPod(form: PodSizes, vertex: number): string | undefined {
   const leaf = nth - (hasNodes && !isMesh ? nodes : 0);
   const spine = leaf - nUnits * gpus;
   if (leaf < 0) return nth < 0 ? undefined : `switch of node ${nth}`;
+  if (spine === gpus * nSpines) return 'spines between rails';
   if (nUnits === 1) return `rail ${leaf}`;
   if (spine < 0) return `leaf ${Math.floor(leaf / gpus)} of rail ${leaf % gpus}`;
   return `spine ${spine % nSpines} of rail ${Math.floor(spine / nSpines)}`;

@@ -34,6 +34,8 @@ export interface AttributedEdge {
  */
 const BANDWIDTH_NAMES = ['bandwidth', 'capacity', 'speed', 'bw', 'rate'];
 const LATENCY_NAMES = ['latency', 'delay'];
+/** The Internet Topology Zoo writes the speed of a link in bit/s, and again as a number with a prefix. */
+const ZOO_SPEED_NAMES = ['LinkSpeedRaw', 'LinkSpeed', 'LinkSpeedUnits'];
 /** Attributes that define the role of a node. */
 const ROLES = ['type', 'kind', 'role'];
 const SWITCHES = /switch|router|^(tor|leaf|spine|core|aggregation|edge)$/i;
@@ -79,11 +81,14 @@ export function networkOf(
   note(graph, usual.read, 'the graph');
   const links = edges.flatMap(({ from, to, isDirected, attributes, line }): GraphLink[] => {
     const own = quantitiesOf(attributes, line);
-    note(attributes, own.read, 'edges');
+    const bandwidth = own.bandwidth ?? usual.bandwidth;
+    const defaultBandwidth = bandwidth === undefined ? rawSpeedOf(attributes) : undefined;
+    note(attributes, defaultBandwidth ? [...own.read, ...ZOO_SPEED_NAMES] : own.read, 'edges');
     const link = {
       from: vertexOf(from, line),
       to: vertexOf(to, line),
-      bandwidth: own.bandwidth ?? usual.bandwidth,
+      bandwidth,
+      ...(defaultBandwidth && { defaultBandwidth }),
       latency: own.latency ?? usual.latency,
       line,
     };
@@ -99,6 +104,12 @@ export function networkOf(
   for (const { id, attributes, line } of nodes)
     names[vertexOf(id, line)] = [attributes.name, attributes.label, id].find(isName);
   return { nRanks, nSwitches, links, ...(names.some(Boolean) && { names }), ...(notes.length > 0 && { notes }) };
+}
+
+/** B/s. */
+function rawSpeedOf({ LinkSpeedRaw }: Attributes): number | undefined {
+  const bits = Number(LinkSpeedRaw);
+  return bits > 0 && Number.isFinite(bits) ? bits / 8 : undefined;
 }
 
 /** A bare number would be mistaken for the number of a rank. */

@@ -11,6 +11,8 @@ export interface Graph {
   readonly ranksPerNode?: number;
   /** The graph with all switches and cables of the file, if some were merged. */
   readonly unmerged?: Graph;
+  /** PCIe of a server whose GPUs are all connected without it. Its switches are numbered after all other vertices. */
+  readonly omittedPcie?: Pick<Graph, 'nSwitches' | 'links'>;
   /** Differences between the file and the network, one sentence each, shown as warnings. */
   readonly notes?: readonly string[];
 }
@@ -20,6 +22,8 @@ export interface GraphLink {
   readonly to: number;
   /** B/s. Bandwidth and latency are `undefined` if the file does not have them; the parameters of the call are then used. */
   readonly bandwidth: number | undefined;
+  /** B/s if neither `bandwidth` nor the call gives one. */
+  readonly defaultBandwidth?: number;
   /** s */
   readonly latency: number | undefined;
   /** Line in the file, from 1. */

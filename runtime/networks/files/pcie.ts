@@ -10,6 +10,12 @@ export function pcieBandwidth(gigatransfers: number, lanes: number): number {
   return (gigatransfers * 1e9 * lanes * code) / 8;
 }
 
+/** B/s of PCIe that only parts of a server use, if nothing gives its speed. */
+export const ASSUMED_PCIE_BANDWIDTH = pcieBandwidth(8, 16);
+
+export const PCIE_ASSUMED =
+  'some GPUs communicate over PCIe, and the file does not give all its speeds, so 15.8 GB/s is assumed (PCIe 3.0 with 16 lanes); set `bandwidth` in `fromFile`';
+
 /** The table as Markdown, for hover and reference pages. */
 export const PCIE_TABLE = [
   '| PCIe | 16 lanes, each way |',

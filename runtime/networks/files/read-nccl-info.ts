@@ -42,22 +42,32 @@ export function readNcclInfo(text: string): Graph {
   gpus.sort((a, b) => (areNumbered ? (a.rank ?? 0) - (b.rank ?? 0) : inNaturalOrder(a.host, b.host) || a.bus - b.bus));
 
   const ranks = new Set(gpus.map(({ key }) => key));
+  const mayBeBridge = (device: string): boolean =>
+    !ranks.has(device) && device !== NETWORK && !/ NVS\/\S+$/.test(device);
+  const ofHosts = hosts.map((host) => cablesOf(host, hosts.length > 1));
   const cables = withoutBridges(
-    hosts.flatMap((host) => cablesOf(host, hosts.length > 1)),
-    (device) => !ranks.has(device) && device !== NETWORK && !/ NVS\/\S+$/.test(device),
+    ofHosts.flatMap(({ used }) => used),
+    mayBeBridge,
+  );
+  const omitted = withoutBridges(
+    ofHosts.flatMap(({ omitted = [] }) => omitted),
+    mayBeBridge,
   );
   const names = [...new Set([...ranks, ...cables.flatMap(({ a, b }) => [a, b])])];
-  const vertices = new Map(names.map((name, vertex) => [name, vertex]));
-  const links = cables.flatMap(({ a, b, bandwidth, line }): GraphLink[] => {
+  const allNames = [...new Set([...names, ...omitted.flatMap(({ a, b }) => [a, b])])];
+  const vertices = new Map(allNames.map((name, vertex) => [name, vertex]));
+  const linksOf = ({ a, b, bandwidth, line }: Cable): GraphLink[] => {
     const [from = 0, to = 0] = [vertices.get(a), vertices.get(b)];
     return bothWays({ from, to, bandwidth, latency: undefined, line });
-  });
+  };
+  const omittedPcie = { nSwitches: allNames.length - names.length, links: omitted.flatMap(linksOf) };
   const size = gpus.length / hosts.length;
   const areBlocks = hosts.length > 1 && gpus.every(({ host }, i) => host === gpus[i - (i % size)]?.host);
   return {
     nRanks: gpus.length,
     nSwitches: names.length - gpus.length,
-    links,
+    links: cables.flatMap(linksOf),
+    ...(omitted.length > 0 && { omittedPcie }),
     ...(areBlocks && { ranksPerNode: size }),
     notes: missingHosts(text, gpus.length),
   };
@@ -90,18 +100,22 @@ function widestOfHosts(systems: readonly NcclSystem[]): readonly NcclSystem[] {
 }
 
 /** NVLinks first, because messages take the first of several equally short paths. */
-function cablesOf({ host, devices, cables, line: start }: NcclSystem, isOneOfMany: boolean): readonly Cable[] {
+function cablesOf(
+  { host, devices, cables, line: start }: NcclSystem,
+  isOneOfMany: boolean,
+): { readonly used: readonly Cable[]; readonly omitted?: readonly Cable[] } {
   const gpus = [...devices].flatMap(([id, { type }]) => (type === 'GPU' ? [`${host} ${id}`] : []));
   // Both GPUs of a pair, and both processors, list the cable between them.
   const isFirst = ({ a, b, type }: DeviceCable, i: number): boolean =>
     !cables.slice(0, i).some((one) => one.type === type && one.a === b && one.b === a);
   const own = cables.filter(isFirst).map((cable) => ({ ...cable, a: `${host} ${cable.a}`, b: `${host} ${cable.b}` }));
   const nvlinks = own.filter(({ type }) => type === 'NVL');
-  if (!isOneOfMany && areJoined(gpus, nvlinks)) return nvlinks;
   const others = own.filter(({ type }) => type !== 'NVL');
-  if (!isOneOfMany) return [...nvlinks, ...others];
+  if (!isOneOfMany)
+    return areJoined(gpus, nvlinks) ? { used: nvlinks, omitted: others } : { used: [...nvlinks, ...others] };
   const cards = own.filter(({ type }) => type === 'NET');
-  if (cards.length > 0) return [...nvlinks, ...others, ...cards.map((card) => ({ ...card, a: card.b, b: NETWORK }))];
+  if (cards.length > 0)
+    return { used: [...nvlinks, ...others, ...cards.map((card) => ({ ...card, a: card.b, b: NETWORK }))] };
   throw new FileError(start, `expected a NIC of the host \`${host}\`, found none`);
 }
 

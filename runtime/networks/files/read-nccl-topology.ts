@@ -53,11 +53,11 @@ export function readNcclTopology(system: XmlElement, nvlink: number): Graph {
   const itself = all.find((element) => gpus.some((gpu) => isOwn(element, gpu)));
   if (itself) notes.push(`the NVLinks on line ${itself.line} lead from a GPU to itself and are ignored`);
   const { links, nSwitches } = nvlinksOf(gpus, nvlink);
-  if (gpus.length === 1 || joinsAll(gpus.length + nSwitches, links)) {
-    return { nRanks: gpus.length, nSwitches, links, notes };
-  }
   const toProcessor = gpus.map((gpu) => toProcessorOf(gpu, nvlink));
   const pcie = pcieTree(system, gpus, toProcessor, gpus.length + nSwitches);
+  if (gpus.length === 1 || joinsAll(gpus.length + nSwitches, links)) {
+    return { nRanks: gpus.length, nSwitches, links, omittedPcie: pcie, notes };
+  }
   return { nRanks: gpus.length, nSwitches: nSwitches + pcie.nSwitches, links: [...links, ...pcie.links], notes };
 }
 

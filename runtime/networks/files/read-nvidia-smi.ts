@@ -1,7 +1,7 @@
 /**
  * Derives the network of a machine from the output of `nvidia-smi topo -m`. `NV4` means four NVLinks between two GPUs. If these are more than
  * such a GPU has, they lead to NVSwitches, which the table does not show. GPUs without NVLinks are connected by PCIe, with as many
- * switches as the distances distinguish. PCIe is omitted if NVLinks connect all GPUs.
+ * switches as the distances distinguish. If NVLinks connect all GPUs, only jobs on some of them use PCIe.
  */
 import { bothWays, type Graph, type GraphLink } from './graph.ts';
 import { type GraphFormat, isText } from './graph-format.ts';
@@ -53,14 +53,15 @@ export function readNvidiaSmi(text: string, nvlink: number): Graph {
   if (most === undefined && nSwitches === 0 && isUniform(counts, 6)) notes.push(MESH_OR_SWITCH);
   // Tables with fewer NVLinks are from GPUs that all have the usual speed, or nearly.
   if (!named && links.some(({ bandwidth }) => bandwidth === MOST_NVLINKS * USUAL_NVLINK)) notes.push(AMBIGUOUS);
-  if (gpus.length < 2 || joinsAll(gpus.length + nSwitches, links)) {
-    return { nRanks: gpus.length, nSwitches, links, notes };
-  }
+  const isJoined = gpus.length < 2 || joinsAll(gpus.length + nSwitches, links);
+  // The table hides the PCIe distance of GPUs with an NVLink.
+  const unknown = isJoined ? DISTANCES.length - 1 : Number.POSITIVE_INFINITY;
   const distance = (a: number, b: number): number => {
     const level = DISTANCES.indexOf(matrix.relation(a, b));
-    return level < 0 ? Number.POSITIVE_INFINITY : level;
+    return level < 0 ? unknown : level;
   };
   const pcie = switchTree(gpus.length, gpus.length + nSwitches, DISTANCES.length, distance, line);
+  if (isJoined) return { nRanks: gpus.length, nSwitches, links, omittedPcie: pcie, notes };
   return {
     nRanks: gpus.length,
     nSwitches: nSwitches + pcie.nSwitches,

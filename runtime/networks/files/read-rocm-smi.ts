@@ -79,10 +79,10 @@ export function readRocmSmi(text: string, xgmi: number): Graph {
         ]
       : [];
   const nRanks = gpus.length;
-  if (nRanks === 1 || joinsAll(nRanks, links)) return { nRanks, nSwitches: 0, links, notes };
   // Two hops lead over one processor, three over two.
   const distance = (a: number, b: number): number => Number(cell('hops', a, b) ?? 2) - 1;
   const pcie = switchTree(nRanks, nRanks, 4, distance, types.line);
+  if (nRanks === 1 || joinsAll(nRanks, links)) return { nRanks, nSwitches: 0, links, omittedPcie: pcie, notes };
   return { nRanks, nSwitches: pcie.nSwitches, links: [...links, ...pcie.links], notes };
 }
 

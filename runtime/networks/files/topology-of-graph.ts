@@ -1,4 +1,5 @@
 /** The parameters, checks, shape and network of a topology that is read from a file, for any format. */
+
 import type { Params } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import { checkSize } from '../../api/limits.ts';
@@ -12,9 +13,12 @@ import { findUnreachablePair } from '../build/reachability.ts';
 import type { GraphFile } from './formats.ts';
 import type { Graph } from './graph.ts';
 import type { Speeds } from './graph-format.ts';
+import { pcieFallback, usablePcie } from './pcie-fallback.ts';
 
 /** s, default length of a cycle. */
 export const CYCLE = 1e-9;
+
+const REPLACED_SPEEDS = '`LinkSpeedRaw` of edges is ignored, because `bandwidth` is given';
 
 export const GRAPH_PARAMS = {
   bandwidth: {
@@ -78,10 +82,15 @@ export function topologyOfGraph(read: (text: string, speeds: Speeds) => GraphFil
     if (lastBuilt?.values === values) return lastBuilt.network;
     const { graph, shape } = fileIn(values);
     const links = buildNetwork(shape, values.interfaces, (link) => {
-      for (const { from, to, bandwidth, latency } of graph.links)
-        link(from, to, bandwidth ?? values.bandwidth, latency ?? values.latency);
+      for (const { from, to, bandwidth, defaultBandwidth = 0, latency } of graph.links)
+        link(from, to, bandwidth ?? (values.bandwidth || defaultBandwidth), latency ?? values.latency);
     });
-    const network = graph.unmerged ? { ...links, isMerged: true as const } : links;
+    const fallbackPaths = pcieFallback(graph, values);
+    const network: Network = {
+      ...links,
+      ...(graph.unmerged && { isMerged: true }),
+      ...(fallbackPaths && { fallbackPaths }),
+    };
     lastBuilt = { values, network: values.spread ? describeLinks(network) : network };
     return lastBuilt.network;
   };
@@ -104,7 +113,11 @@ export function topologyOfGraph(read: (text: string, speeds: Speeds) => GraphFil
       return checkSize(shape) ? shape : build(values).shape;
     },
     build,
-    vertexName: (values, vertex) => fileIn(values).names.get(vertex),
+    vertexName(values, vertex) {
+      const { names, shape } = fileIn(values);
+      const added = vertex - shape.nRanks - shape.nSwitches;
+      return added < 0 ? names.get(vertex) : `PCIe switch ${added}`;
+    },
   };
 }
 
@@ -136,7 +149,7 @@ function findingsIn(file: GraphFile, values: Values): readonly Finding[] {
       { code: 'topology/file', message: 'a network needs at least one rank, found none in the file', param: 'file' },
     ];
   }
-  const without = links.find((link) => link.bandwidth === undefined);
+  const without = links.find((link) => (link.bandwidth ?? link.defaultBandwidth) === undefined);
   if (without && values.bandwidth === 0) {
     const { medium, line } = without;
     return [
@@ -156,14 +169,17 @@ function findingsIn(file: GraphFile, values: Values): readonly Finding[] {
     const message = `expected a path between all ranks, found none from rank ${unconnected[0]} to rank ${unconnected[1]}`;
     return [{ code: 'topology/disconnected', message, hint: 'add the missing link to the file', param: 'file' }];
   }
+  const replacesSpeeds = values.bandwidth > 0 && links.some(({ defaultBandwidth }) => defaultBandwidth !== undefined);
   return [
     ...withoutEffect(file, values),
-    ...notes.map((message): Finding => ({ code: 'topology/file', severity: 'warning', message, param: 'file' })),
+    ...[...notes, ...(replacesSpeeds ? [REPLACED_SPEEDS] : [])].map(
+      (message): Finding => ({ code: 'topology/file', severity: 'warning', message, param: 'file' }),
+    ),
   ];
 }
 
 function unusedWith({ graph, takes, format }: GraphFile, canMerge: boolean): readonly UnusedArguments[] {
-  const { links } = graph;
+  const links = [...graph.links, ...(usablePcie(graph)?.links ?? [])];
   const stated = (['bandwidth', 'latency'] as const).filter((name) => links.every((link) => link[name] !== undefined));
   const foreign = (['cycle', 'nvlink'] as const).filter((name) => !takes.includes(name));
   return [

@@ -1,20 +1,32 @@
 /** The forms for which a job plans. If its nodes have different rails, no single assignment of NICs is always the fastest. */
-import type { Network } from '../../api/network.ts';
+
+import type { Groups, Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { type FormRule, formsOf } from '../../collectives/build/planning-forms.ts';
+import type { Arranged } from '../../networks/arrange/arrange.ts';
+import type { JobNetwork } from './job-network.ts';
 
 const known = new WeakMap<Network, readonly Network[]>();
 
-/** `formsOf` for each way to assign NICs to channels. */
+/** `formsOf` for each way to assign NICs to channels. `vertices` and `links` lead to the placed network. */
 export function formsOfJob(
-  network: Network,
+  job: JobNetwork,
   rule: FormRule,
   { collective, messages }: Pick<AllReduceSpec, 'collective' | 'messages'>,
-): readonly Network[] {
-  if (messages || !network.shape.partialNodes) return formsOf(network, rule, collective);
-  const assignments = known.get(network) ?? nicAssignments(network);
-  known.set(network, assignments);
-  return assignments.flatMap((one) => formsOf(one, rule, collective));
+): readonly Arranged[] {
+  const parts = job.alternative && !messages ? [job, job.alternative] : [job];
+  return parts.flatMap(({ network, vertices, links }) =>
+    (messages ? [network] : assignmentsOf(network))
+      .flatMap((one) => formsOf(one, rule, collective))
+      .map((form) => ({ network: form, vertices, links })),
+  );
+}
+
+function assignmentsOf(network: Network): readonly Network[] {
+  if (!network.shape.partialNodes) return [network];
+  const found = known.get(network) ?? nicAssignments(network);
+  known.set(network, found);
+  return found;
 }
 
 /** Channels can also avoid the switches between rails, and on equal nodes they can pair ranks by their positions. */
@@ -22,6 +34,12 @@ function nicAssignments(network: Network): readonly Network[] {
   const { partialNodes, ...byPosition } = network.shape;
   const { areRailsConnected, ...onRails } = partialNodes!;
   const hasEqualNodes = onRails.ranks.every(({ length }) => length === byPosition.groups?.size);
+  if (onRails.usesOwnNics) {
+    // The spines connect the ranks at equal positions as a rail would.
+    const size = onRails.ranks[0].length;
+    const groups: Groups = { size, rails: true, ...(onRails.mesh && size > 2 && { mesh: true }) };
+    return hasEqualNodes ? [network, { ...network, shape: { ...byPosition, groups } }] : [network];
+  }
   return [
     network,
     ...(areRailsConnected ? [{ ...network, shape: { ...byPosition, partialNodes: onRails } }] : []),

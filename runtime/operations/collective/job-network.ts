@@ -2,18 +2,24 @@
  * The network on which a placed job plans its collective: without the GPUs that it does not own, and for algorithms
  * that choose among others with its ranks sorted by host.
  */
+
 import type { AlgorithmDescriptor, Catalog } from '../../api/descriptor.ts';
+import type { KindValue } from '../../api/expr.ts';
 import type { Network, PartialNodes } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { linkPlaces } from '../../nccl/model/link-places.ts';
-import { type Arranged, arranged, inverse } from '../../networks/arrange/arrange.ts';
+import { type Arranged, arranged } from '../../networks/arrange/arrange.ts';
+import { lacksCommonRails, withNeededPaths } from '../../networks/arrange/fallback-paths.ts';
 import { arrangedPlaces, irregularStructure } from '../../networks/arrange/irregular-structure.ts';
+import { jobSubnetwork } from '../../networks/arrange/job-subnetwork.ts';
+import { idleRankTest, verticesBetweenRanks } from '../../networks/arrange/job-vertices.ts';
 import { placedVertices } from '../../networks/arrange/placed-network.ts';
 import { placedStructure } from '../../networks/arrange/placed-structure.ts';
-import { buildNetwork } from '../../networks/build/network-builder.ts';
+import { PCIE_ASSUMED } from '../../networks/files/pcie.ts';
 import { linksBetween } from '../../networks/routing/fabric-router.ts';
-import { prepareSchedule } from '../prepare.ts';
+import { type Prepared, prepareNetwork, prepareSchedule } from '../prepare.ts';
+import { fallbackJob } from './fallback-job.ts';
 
 export const THROUGH_IDLE_RANKS =
   'the ranks of the collective are only connected through idle ranks, which forward messages here; a library cannot use GPUs that its job does not own';
@@ -29,6 +35,7 @@ export const PLACEMENT_NOTES: readonly string[] = [
   HOSTS_UNKNOWN,
   NEEDS_EQUAL_NODES,
   SEPARATE_RAILS,
+  PCIE_ASSUMED,
 ];
 
 /** `vertices` and `links` list all of the placed network, and end with the ones that `network` does not have. */
@@ -36,23 +43,35 @@ export interface JobNetwork extends Arranged {
   /** Tells the job networks of one topology apart. */
   readonly key: string;
   readonly notes: readonly string[];
+  /** The job without the spines between rails, if its ranks are still connected. The faster of the two runs. */
+  readonly alternative?: Arranged;
 }
 
 const known = new WeakMap<Network, Map<string, JobNetwork>>();
+
+/** The network of a topology, with the fallback paths that its ranks need. */
+export function prepareJobNetwork(catalog: Catalog, topology: KindValue): Prepared<Network> {
+  const network = prepareNetwork(catalog, topology);
+  return network.ok ? { ok: true, value: withNeededPaths(network.value) } : network;
+}
 
 /** The job's network for the algorithm of `spec`. A written algorithm may assume that all nodes have the same size. */
 export function jobNetworkFor(catalog: Catalog, network: Network, spec: AllReduceSpec): JobNetwork {
   const { algorithm, collective, imbalance } = spec;
   const job = jobNetwork(network, descriptorIn('algorithm', algorithm, catalog), spec);
-  const { partialNodes, ...shape } = job.network.shape;
-  if (!partialNodes || !algorithm.body) return job;
+  if (!job.network.shape.partialNodes || !algorithm.body) return job;
   if (prepareSchedule(catalog, algorithm, job.network, collective, imbalance).ok) return job;
   return {
     ...job,
-    network: { ...job.network, shape },
+    network: withoutPartialNodes(job.network),
+    alternative: job.alternative && { ...job.alternative, network: withoutPartialNodes(job.alternative.network) },
     key: `${job.key} flat`,
     notes: [...job.notes, NEEDS_EQUAL_NODES],
   };
+}
+
+function withoutPartialNodes({ shape: { partialNodes: _, ...shape }, ...links }: Network): Network {
+  return { ...links, shape };
 }
 
 export function jobNetwork(
@@ -107,27 +126,28 @@ function derive(network: Network, sortsRanks: boolean, isLibrary: boolean): Omit
     ...(irregular.partialNodes && { isInsideHost: linksInsideHosts(network) }),
   };
 
+  // The ranks of a grid have routers, through which a library still cannot plan paths. GPUs have none.
+  const hasRouters = (whole.shape.grid !== undefined || whole.shape.isPartOfGrid) && !whole.fallbackPaths;
   const nOwn = ranks.length + whole.shape.nSwitches;
-  // The ranks of a grid have routers, through which a library still cannot plan paths.
-  const hasRouters = whole.shape.grid !== undefined || whole.shape.isPartOfGrid;
   const dropsIdle = (isLibrary || !hasRouters) && canForward(network, nOwn);
-  const used = dropsIdle ? usedVertices(network, nOwn) : undefined;
+  const used = dropsIdle ? verticesBetweenRanks(network, (vertex) => vertex >= nOwn) : undefined;
+  const keptOf = (vertices: ReadonlySet<number> | undefined): readonly number[] => [
+    ...order,
+    ...[...network.outStart.subarray(1).keys()].slice(ranks.length).filter((vertex) => vertices?.has(vertex) ?? true),
+  ];
+  if (network.beforeFallback) {
+    const job = fallbackJob(structured, keptOf(verticesBetweenRanks(network, idleRankTest(network))));
+    const alternative = used && jobSubnetwork(structured, keptOf(used));
+    return { ...job, notes: [...notes, ...job.notes], ...(alternative && { alternative }) };
+  }
   if (dropsIdle && !used && !hasRouters) notes.push(THROUGH_IDLE_RANKS);
-  if (used && irregular.partialNodes && lacksCommonRails(irregular.partialNodes)) notes.push(SEPARATE_RAILS);
+  if (used && irregular.partialNodes && hasSeparateRails(irregular.partialNodes)) notes.push(SEPARATE_RAILS);
   if (!used && !isSorted) return { network: structured, notes };
-  const switches = [...network.outStart.subarray(1).keys()]
-    .slice(ranks.length)
-    .filter((vertex) => used?.has(vertex) ?? true);
-  return { ...subnetwork(structured, [...order, ...switches]), notes };
+  return { ...jobSubnetwork(structured, keptOf(used)), notes };
 }
 
-/** Whether the rails are separate, and even the smallest node has a rail that another node lacks. */
-function lacksCommonRails({ ranks, railOf, areRailsConnected }: PartialNodes): boolean {
-  if (!railOf || areRailsConnected) return false;
-  const rails = ranks.map((node) => node.map((rank) => railOf[rank]));
-  const common = rails[0].filter((rail) => rails.every((ofNode) => ofNode.includes(rail)));
-  return rails.every(({ length }) => length > common.length);
-}
+const hasSeparateRails = ({ ranks, railOf, areRailsConnected }: PartialNodes): boolean =>
+  railOf !== undefined && !areRailsConnected && lacksCommonRails(ranks.map((node) => node.map((rank) => railOf[rank])));
 
 /** Whether the job is one node, whose ranks each have a single link to the same switch. */
 function isOnOneSwitch({ shape: { nRanks, groups }, to, outStart, outLinks }: Network): boolean {
@@ -136,7 +156,12 @@ function isOnOneSwitch({ shape: { nRanks, groups }, to, outStart, outLinks }: Ne
 }
 
 /** Per link of a placed network, 1 if it is inside a host. */
-function linksInsideHosts({ placement, from, to }: Network): Uint8Array {
+function linksInsideHosts({ placement, from, to, beforeFallback, fallbackPaths }: Network): Uint8Array {
+  if (beforeFallback) {
+    const all = new Uint8Array(from.length).fill(Number(fallbackPaths?.kind === 'pcie'));
+    all.set(linksInsideHosts(beforeFallback));
+    return all;
+  }
   const { whole, ranks } = placement!;
   const { isInside } = linkPlaces(whole);
   if (from.length === isInside.length) return isInside;
@@ -151,78 +176,4 @@ function canForward({ from, to, outStart, outLinks }: Network, first: number): b
     if (from[outLinks[i]] === from[outLinks[i - 1]] && to[outLinks[i]] !== to[outLinks[i - 1]]) return true;
   }
   return false;
-}
-
-const neighborsOf = ({ outStart, outLinks, to }: Network, vertex: number): ReadonlySet<number> =>
-  new Set(outLinks.subarray(outStart[vertex], outStart[vertex + 1]).map((link) => to[link]));
-
-/** The vertices below `nOwn` that lie between ranks; `undefined` if they do not connect all ranks. */
-function usedVertices(network: Network, nOwn: number): ReadonlySet<number> | undefined {
-  const { nRanks, oneWay } = network.shape;
-  const next = Array.from({ length: nOwn }, (_, vertex) =>
-    [...neighborsOf(network, vertex)].filter((one) => one < nOwn),
-  );
-  const reachedFrom = (rank: number): Set<number> => {
-    const reached = new Set([rank]);
-    for (const vertex of reached) for (const one of next[vertex]) reached.add(one);
-    return reached;
-  };
-  const used = reachedFrom(0);
-  for (let rank = 0; rank < nRanks; rank++)
-    if (!used.has(rank) || (oneWay && !reachedFrom(rank).has(0))) return undefined;
-  // Removes dead ends, such as the rails of a job in one node.
-  for (let before = 0; !oneWay && used.size !== before; ) {
-    before = used.size;
-    for (const vertex of used) {
-      if (vertex >= nRanks && next[vertex].filter((one) => used.has(one)).length < 2) used.delete(vertex);
-    }
-  }
-  return used;
-}
-
-/** `kept` begins with all ranks. */
-function subnetwork(network: Network, kept: readonly number[]): Arranged {
-  const { from, to, bandwidth, latency, interfaces, reducers, rated, isInsideHost, placement } = network;
-  const { reduces: _, ...shape } = network.shape;
-  const { nRanks } = shape;
-  const vertices = followedByOthers(kept, network.outStart.length - 1);
-  const numberOf = inverse(vertices);
-  const own: number[] = [];
-  for (let link = 0; link < from.length; link++) {
-    if (Math.max(numberOf[from[link]], numberOf[to[link]]) < kept.length) own.push(link);
-  }
-  const canReduce = Uint8Array.from(kept.slice(nRanks), (vertex) => reducers?.[vertex - nRanks] ?? 0);
-  const reduces = canReduce.includes(1);
-  const counts = { nSwitches: kept.length - nRanks, nLinks: own.length };
-  const { complete, groups } = placement!.whole.shape;
-  const isFullMesh = (complete || groups?.mesh) && counts.nSwitches === 0 && own.length === nRanks * (nRanks - 1);
-  const built = buildNetwork(
-    { ...shape, ...counts, ...(isFullMesh && { complete: true }), ...(reduces && { reduces: 'some' }) },
-    interfaces,
-    (add) => {
-      for (const link of own)
-        add(numberOf[from[link]], numberOf[to[link]], bandwidth[link], latency[link], network.linkClass?.[link]);
-    },
-  );
-  return {
-    network: {
-      ...built,
-      ...(reduces && { reducers: canReduce }),
-      ...(isInsideHost && { isInsideHost: Uint8Array.from(own, (link) => isInsideHost[link]) }),
-      ...(rated && { rated: Float64Array.from(own, (link) => rated[link]) }),
-    },
-    vertices,
-    links: followedByOthers(own, from.length),
-  };
-}
-
-/** All numbers below `count`, starting with `first`. */
-function followedByOthers(first: readonly number[], count: number): Int32Array {
-  const isListed = new Uint8Array(count);
-  for (const number of first) isListed[number] = 1;
-  const all = new Int32Array(count);
-  all.set(first);
-  let next = first.length;
-  for (let number = 0; number < count; number++) if (!isListed[number]) all[next++] = number;
-  return all;
 }

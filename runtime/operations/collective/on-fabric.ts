@@ -1,7 +1,9 @@
 /** Runs a collective with a routing, placed ranks, link faults, a list of messages, or other jobs beside it. */
+
 import type { BoundKind, Catalog, TopologyDescriptor } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
 import { SLOWDOWN_METRIC } from '../../api/metrics.ts';
+import type { Network } from '../../api/network.ts';
 import type { LinkFault } from '../../api/routing.ts';
 import type { AllReduceSpec, JobSpec } from '../../api/run.ts';
 import { createLruCache } from '../../base/numbers/lru-cache.ts';
@@ -14,15 +16,24 @@ import { pipelined } from '../../engines/fabric/job.ts';
 import type { SizedJob } from '../../engines/fabric/job-state.ts';
 import { routeJob } from '../../engines/fabric/routed-job.ts';
 import { NoPathError } from '../../engines/fabric/simulate-fabric.ts';
+import { isAssumedLink } from '../../networks/arrange/fallback-paths.ts';
+import { PCIE_ASSUMED } from '../../networks/files/pcie.ts';
 import { fabricOf, hasLayers, vertexNames } from '../../networks/routing/fabric-of.ts';
-import { linksBetween, type Routing } from '../../networks/routing/fabric-router.ts';
+import { linksBetween, type Routing, speedsUnder } from '../../networks/routing/fabric-router.ts';
 import { sprayedFlows } from '../../networks/routing/next-links.ts';
 import { contentId, kindContent } from '../content-id.ts';
 import { notesOnLateFaults } from '../late-faults.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import { type Prepared, prepareKind } from '../prepare.ts';
 import { busiestLink } from './busiest-link.ts';
-import { type BoundRouting, type PlannedJob, planJob, scheduleOnFabric, seeded } from './plan-job.ts';
+import {
+  type BoundRouting,
+  besideFallbackPaths,
+  type PlannedJob,
+  planJob,
+  scheduleOnFabric,
+  seeded,
+} from './plan-job.ts';
 import type { Collectives, Winner } from './prepare-collective.ts';
 import { isLongRing, ringTime } from './ring-time.ts';
 import { DETOUR, noteOnRoutes, routedBy } from './route-notes.ts';
@@ -82,11 +93,17 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
       if (!found.ok) return found;
       const [first = found.value] = jobs;
       const labels = [first.fabric.cables.label, found.value.fabric.cables.label] as const;
-      const unfit = first === found.value ? undefined : otherCables(first.cables, found.value.cables, labels);
+      const [ofFirst, own] = [first, found.value].map(({ cables }) => cables.beforeFallback ?? cables);
+      const unfit = first === found.value ? undefined : otherCables(ofFirst, own, labels);
       if (unfit) return failed(unfit);
       jobs.push(found.value);
     }
-    return { ok: true, value: { jobs, routing, faults: faultsOf(jobs) } };
+    const faults = faultsOf(jobs);
+    const shared = jobs.find((job) => job.cables.beforeFallback || mayBeCutOff(job, faults))?.cables;
+    return {
+      ok: true,
+      value: { jobs: shared ? jobs.map((job) => besideFallbackPaths(job, shared)) : jobs, routing, faults },
+    };
   }
 
   /** The jobs with the routes of `by`, and their run. */
@@ -166,9 +183,10 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
           faults.map(({ after }) => after),
           time,
         );
+    const added = [...late, ...(reroutesOverAssumedLink(all[0], cables, faults, time) ? [PCIE_ASSUMED] : [])];
     return {
       ...result,
-      ...(late.length > 0 && { notes: [...(result.notes ?? []), ...late] }),
+      ...(added.length > 0 && { notes: [...new Set([...(result.notes ?? []), ...added])] }),
       metrics: { ...result.metrics, ...slowdown },
       ...(isChosen && { chosen: candidate.label ?? candidate.algorithm.label }),
       ...(routes && { routes }),
@@ -207,6 +225,23 @@ function breaksPinnedPath({ runnable, job, cables }: PlannedJob, faults: readonl
     .flatMap(({ from, to }) => linksBetween(cables, from, to));
   return job.connections.some(({ path }) => path?.some((link) => broken.includes(link)));
 }
+
+/** Whether faults before `time` move messages to a link whose bandwidth is an assumption. */
+function reroutesOverAssumedLink(
+  { job }: SizedJob,
+  cables: Network,
+  faults: readonly LinkFault[],
+  time: number,
+): boolean {
+  if (!cables.beforeFallback || faults.length === 0) return false;
+  const known = faults.filter(({ after, reroute, until }) => after + reroute < Math.min(time, until));
+  const flows = job.flowsAt(speedsUnder(cables, known)).flat();
+  return flows.some(({ links }) => links.some((link) => isAssumedLink(cables, link)));
+}
+
+/** Whether broken NVLinks may leave a job on part of a server with PCIe alone. */
+const mayBeCutOff = ({ collective: { network } }: PlannedJob, faults: readonly LinkFault[]): boolean =>
+  network.placement !== undefined && network.fallbackPaths?.kind === 'pcie' && faults.some(({ speed }) => speed === 0);
 
 /** See `TopologyDescriptor.withAllSwitches`. */
 export function withAllSwitches(catalog: Catalog, topology: KindValue): KindValue {

@@ -1,4 +1,5 @@
 /** Plans one job of a fabric as if it were alone on healthy links: its algorithm, its schedule and its connections. */
+
 import type { BoundKind, Catalog, TopologyDescriptor } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
 import type { RoutingDescriptor } from '../../api/routing.ts';
@@ -9,6 +10,8 @@ import { beforeLanes, isOnPlanes } from '../../collectives/schedule/spread-over-
 import { fabricRun, type Surroundings } from '../../engines/fabric/fabric-run.ts';
 import { type Job, jobOf } from '../../engines/fabric/job.ts';
 import { hasOnePathEach, linkShares, type RoutedJob, routeJob, withPaths } from '../../engines/fabric/routed-job.ts';
+import { withFallbackPaths } from '../../networks/arrange/fallback-paths.ts';
+import { followedByOthers } from '../../networks/arrange/job-subnetwork.ts';
 import { type Fabric, fabricOf } from '../../networks/routing/fabric-of.ts';
 import type { Routing } from '../../networks/routing/fabric-router.ts';
 import { wrongFlows } from '../../networks/routing/wrong-flows.ts';
@@ -50,7 +53,8 @@ export function planJob(
   if (!prepared.ok) return prepared;
   const collective = prepared.value;
   const fabric = fabricOf(topology);
-  const cables = fabric.vertices ? fabric.cables.descriptor.build(fabric.cables.values) : collective.network;
+  const built = fabric.vertices ? fabric.cables.descriptor.build(fabric.cables.values) : collective.network;
+  const cables = collective.network.beforeFallback ? withFallbackPaths(built) : built;
   // An algorithm on all cables takes the same paths as without faults and other jobs.
   const keepsPaths = !fabric.vertices && !spec.messages;
 
@@ -63,7 +67,8 @@ export function planJob(
     const original = (routing || (!keepsPaths && isOnPlanes(schedule))) && beforeLanes(schedule);
     const runnable = original ? runnableOf(original, network) : found.value;
     const inFabric = vertices?.map((vertex) => fabric.vertices?.[vertex] ?? vertex) ?? fabric.vertices;
-    const job = jobOf(runnable, { network, vertices: inFabric, links, keepsPaths }, routing !== undefined);
+    const keepsLanes = beforeLanes(runnable.schedule) !== undefined;
+    const job = jobOf(runnable, { network, vertices: inFabric, links, keepsPaths, keepsLanes }, routing !== undefined);
     return { ok: true, value: { collective, candidate, runnable, job } };
   };
   const seeds = routing?.descriptor.isRandom ? TRIAL_SEEDS : [0];
@@ -103,6 +108,15 @@ export function planJob(
   if (chosen && !chosen.result.ok) return chosen.result;
   const planned = asJob(chosen?.candidate ?? collective.candidates[0]);
   return planned.ok ? { ok: true, value: { ...planned.value, fabric, cables } } : planned;
+}
+
+/** The same job on the `shared` cables and their fallback paths, which another job or a fault needs. */
+export function besideFallbackPaths(planned: PlannedJob, shared: Network): PlannedJob {
+  if (planned.cables.beforeFallback) return planned;
+  const cables = withFallbackPaths(shared);
+  const { placement } = planned.job;
+  const links = followedByOthers(placement.links ?? [], cables.from.length);
+  return { ...planned, cables, job: { ...planned.job, placement: { ...placement, links } } };
 }
 
 /** What a plugin returns is checked. */

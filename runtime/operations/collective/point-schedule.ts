@@ -13,10 +13,10 @@ import { arranged, withBandwidths } from '../../networks/arrange/arrange.ts';
 import { inNumbersOfFile } from '../../networks/arrange/renumber-schedule.ts';
 import { switchNames } from '../../networks/routing/fabric-of.ts';
 import { failed } from '../point-result.ts';
-import { bytesOfChunks, type Prepared, prepareKind, prepareNetwork, prepareSchedule } from '../prepare.ts';
+import { bytesOfChunks, type Prepared, prepareKind, prepareSchedule } from '../prepare.ts';
 import { chooseLanes } from './choose-lanes.ts';
 import { formsOfJob } from './job-forms.ts';
-import { jobNetworkFor } from './job-network.ts';
+import { jobNetworkFor, prepareJobNetwork } from './job-network.ts';
 import { byLinksOf, type CandidateInForm, plannedNetwork } from './network-forms.ts';
 import { forMessage } from './prepare-collective.ts';
 import { createAllReduceRunner } from './run-all-reduce.ts';
@@ -36,16 +36,16 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
   const spec = withDelegate(given, catalog);
   const { topology, size, collective, imbalance = 1 } = spec;
   if (spec.messages) return failed({ code: 'run/file', message: 'a list of messages can only be written as a trace' });
-  const written = prepareNetwork(catalog, topology);
+  const written = prepareJobNetwork(catalog, topology);
   if (!written.ok) return written;
   const rule = byLinksOf(catalog, spec.algorithm, collective);
   const planned = plannedNetwork(written.value, rule);
   const job = jobNetworkFor(catalog, planned, spec);
-  const forms = formsOfJob(job.network, rule, spec);
+  const forms = formsOfJob(job, rule, spec);
   const found = candidateOf(catalog, spec, forms.length);
   if (!found.ok) return found;
   const { label, protocol, form = 0, isChosen } = found.value;
-  const network = forms[form];
+  const { network } = forms[form];
   const algorithm = forMessage(found.value.algorithm, size, network, catalog, collective);
   // An algorithm that is chosen among others sees the ranks in the order of their links.
   const order = isChosen ? arranged(network) : { network };
@@ -64,7 +64,7 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
       switchNames: kind.ok ? switchNames(kind.value) : undefined,
       title: `${name} on ${topology.label}`,
       network: job.vertices ? written.value : (protocol?.on(actual) ?? actual),
-      schedule: inNumbersOfFile(inNumbersOfFile(onLanes, order), job),
+      schedule: inNumbersOfFile(inNumbersOfFile(onLanes, order), forms[form]),
       size: bytesOfChunks(size, collective, imbalance, network) * (schedule.value.bufferFactor ?? 1),
     },
   };

@@ -2,6 +2,7 @@
  * Adds what an experiment reads of its network to the result of a run: metrics of the hardware, bytes per class of
  * links, and the data of its drawing. These are not cached with the results of points.
  */
+
 import type { BoundKind, Catalog, TopologyDescriptor } from '../../api/descriptor.ts';
 import { spellNumber } from '../../api/limits.ts';
 import { linkMetricsIn } from '../../api/link-metrics.ts';
@@ -10,6 +11,7 @@ import { isOperation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { AllReduceSpec, RunSpec, StepSpec } from '../../api/run.ts';
 import { createLruCache } from '../../base/numbers/lru-cache.ts';
+import { withFallbackPaths } from '../../networks/arrange/fallback-paths.ts';
 import { fabricOf, withAllSwitches } from '../../networks/routing/fabric-of.ts';
 import { withParts } from '../collective/part-runner.ts';
 import { createAllReduceRunner } from '../collective/run-all-reduce.ts';
@@ -99,7 +101,9 @@ function trafficOfTraining(
 ): Prepared<LinkTraffic> | undefined {
   if (!isOperation('train', spec) || !linkBytes) return undefined;
   const { descriptor, values } = spec.routes ? withAllSwitches(topology) : topology;
-  return { ok: true, value: { network: descriptor.build(values), bytes: Float64Array.from(linkBytes) } };
+  const built = descriptor.build(values);
+  const network = linkBytes.length > built.from.length ? withFallbackPaths(built) : built;
+  return { ok: true, value: { network, bytes: Float64Array.from(linkBytes) } };
 }
 
 /** A metric of the run hides an added one of the same name. */

@@ -1,6 +1,8 @@
 /** Converts the busy times of a simulated collective to its load on the links of the whole network. */
+
 import type { Network } from '../../api/network.ts';
 import type { LinkPayload, Load, Pair, Paths } from '../../api/traffic.ts';
+import { withFallbackPaths } from '../../networks/arrange/fallback-paths.ts';
 import { cablesOf } from '../../networks/routing/cables.ts';
 import { speedsUnder } from '../../networks/routing/fabric-router.ts';
 import type { Cabling, NetworkHistory } from './network-history.ts';
@@ -69,7 +71,7 @@ export function shiftedLoad({ from, to, outStart, outLinks, shape }: Network, lo
 
 /** Adds the interfaces of `ranks`. What a rank forwards counts too, up to the whole duration. */
 export function withInterfaces({ first, ids }: NetworkHistory, load: Load, ranks: readonly number[]): Load {
-  const { interfaces, from, to } = first.network;
+  const { interfaces, from, to } = withFallbackPaths(first.network);
   const members = new Set(ranks);
   const ports = new Map<number, number>();
   for (const [i, link] of load.links.entries()) {

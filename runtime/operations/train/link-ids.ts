@@ -2,7 +2,9 @@
  * Numbers everything that a message of a training run can occupy: the links of the network, their copies at a machine
  * beside a rank, and network interfaces. The links of the first phase keep their numbers.
  */
+
 import type { Network } from '../../api/network.ts';
+import { withFallbackPaths } from '../../networks/arrange/fallback-paths.ts';
 
 export type Direction = 'out' | 'in';
 
@@ -28,7 +30,10 @@ export interface LinkIds {
   resourceOf(id: number): Resource;
 }
 
-export function linkIds(first: Network, changed?: Network): LinkIds {
+/** Fallback paths count as links. */
+export function linkIds(initial: Network, later?: Network): LinkIds {
+  const first = withFallbackPaths(initial);
+  const changed = later && withFallbackPaths(later);
   const { nRanks, nLinks } = first.shape;
   /** The ends of links that only the changed network has. */
   const added: (readonly [from: number, to: number])[] = [];
@@ -44,7 +49,7 @@ export function linkIds(first: Network, changed?: Network): LinkIds {
   const endsOf = (link: number) => (link < nLinks ? [first.from[link], first.to[link]] : added[link - nLinks]);
   return {
     count: 3 * nAll + (first.interfaces > 0 ? 4 * nRanks : 0),
-    ofLink: (network, link) => (ofChanged && network !== first ? ofChanged[link] : link),
+    ofLink: (network, link) => (ofChanged && network !== initial ? ofChanged[link] : link),
     ofCopy: (id, rank) => id + (endsOf(id)[0] === rank ? nAll : 2 * nAll),
     ofInterfaces: (rank, direction, isBeside) =>
       3 * nAll + 4 * rank + (isBeside ? 2 : 0) + (direction === 'in' ? 1 : 0),

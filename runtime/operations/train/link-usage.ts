@@ -1,6 +1,10 @@
 /** Finds the busiest link of a finished training, and checks that its bytes fit into the time of the run. */
+
+import type { Network } from '../../api/network.ts';
 import type { LinkUsage } from '../../api/traffic.ts';
 import type { BusiestLink } from '../../api/training.ts';
+import { isAssumedLink, withFallbackPaths } from '../../networks/arrange/fallback-paths.ts';
+import { PCIE_ASSUMED } from '../../networks/files/pcie.ts';
 import { vertexNames } from '../../networks/routing/fabric-of.ts';
 import { utilizationOf } from '../../networks/routing/utilization.ts';
 import type { NetworkHistory } from './network-history.ts';
@@ -20,15 +24,27 @@ export function busiestLinkOf(history: NetworkHistory, { busy, time, elapsed }: 
   };
 }
 
-/** B, by link of the first network. Copies at a machine beside a rank count for their originals. */
-export function bytesOnLinks({ ids, first }: NetworkHistory, usage: LinkUsage): readonly number[] {
-  const bytes = Array.from(first.network.from, () => 0);
+/** The first network, with its fallback paths if the run has used them. */
+export function usedNetwork({ first: { network } }: NetworkHistory, { busy }: LinkUsage): Network {
+  const extended = withFallbackPaths(network);
+  return busy.slice(network.from.length, extended.from.length).some((time) => time > 0) ? extended : network;
+}
+
+/** B, by link of `usedNetwork`. Copies at a machine beside a rank count for their originals. */
+export function bytesOnLinks(history: NetworkHistory, usage: LinkUsage): readonly number[] {
+  const { ids } = history;
+  const bytes = Array.from(usedNetwork(history, usage).from, () => 0);
   for (const [id, own] of usage.bytes.entries()) {
     const resource = own > 0 ? ids.resourceOf(id) : undefined;
     if (resource?.kind === 'link' && resource.link < bytes.length) bytes[resource.link] += own;
   }
   // Messages are counted piece by piece, which leaves rounding errors.
   return bytes.map((own) => Number(own.toPrecision(12)));
+}
+
+export function notesOnAssumedLinks(history: NetworkHistory, usage: LinkUsage): readonly string[] {
+  const isAssumed = usage.busy.some((time, id) => time > 0 && isAssumedLink(history.first.network, id));
+  return isAssumed ? [PCIE_ASSUMED] : [];
 }
 
 export const noteOnOverload = ({ name }: BusiestLink): string =>

@@ -1,7 +1,7 @@
 /** The unlisted topologies that run a collective of a training as a placed job. */
 import { type BoundKind, type Catalog, defineTopology, type TopologyDescriptor } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
-import type { Network } from '../../api/network.ts';
+import type { FallbackPaths, Network } from '../../api/network.ts';
 import { createLruCache } from '../../base/numbers/lru-cache.ts';
 import { placedCluster, placedNetwork, placedShape, placedVertices } from '../../networks/arrange/placed-network.ts';
 import { fabricOf } from '../../networks/routing/fabric-of.ts';
@@ -69,8 +69,14 @@ export const someRanks = defineTopology({
     if (sharing.length === 0) return placed;
     // A group plans as if it were alone, like a job beside others.
     const { bandwidth, rated = bandwidth } = placed;
-    return { ...placed, rated, bandwidth: bandwidth.map((speed, link) => speed / sharing[link]) };
+    const fallbackPaths = placed.fallbackPaths && sharedPaths(placed.fallbackPaths, sharing.slice(bandwidth.length));
+    return { ...placed, rated, fallbackPaths, bandwidth: bandwidth.map((speed, link) => speed / sharing[link]) };
   },
+});
+
+const sharedPaths = (paths: FallbackPaths, sharing: readonly number[]): FallbackPaths => ({
+  ...paths,
+  links: paths.links.map((link, nth) => ({ ...link, rated: link.bandwidth, bandwidth: link.bandwidth / sharing[nth] })),
 });
 
 interface Built {

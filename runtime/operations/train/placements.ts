@@ -1,10 +1,12 @@
 /** Places a collective on the ranks that take part: those of one round, or of groups that run at the same time. */
+
 import type { AlgorithmDescriptor, BoundKind, Catalog } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { checkRankCount } from '../../collectives/schedule/fabric-limits.ts';
 import { participantsOf } from '../../collectives/schedule/participants.ts';
 import { inverse } from '../../networks/arrange/arrange.ts';
+import { withFallbackPaths } from '../../networks/arrange/fallback-paths.ts';
 import { placedShape, placedVertices } from '../../networks/arrange/placed-network.ts';
 import { firstError } from '../prepare.ts';
 import { linksBeside, numberWithClients } from './clients-beside.ts';
@@ -129,7 +131,7 @@ export function placeGroups(
   const alone = groups.map((one) => (one.length > 1 ? placeGroup(placing, cabling, one) : undefined));
   if (isStar || isSymmetric) return alone;
   const used = alone.map((one) => (one ? linksOf(one) : []));
-  const nUsers = new Int32Array(cabling.network.shape.nLinks);
+  const nUsers = new Int32Array(withFallbackPaths(cabling.network).shape.nLinks);
   for (const link of used.flat()) nUsers[link]++;
   const sharing = Array.from(nUsers, (count) => Math.max(1, count));
   return alone.map((one, group) =>
@@ -145,7 +147,7 @@ const fits = ({ descriptor, values }: Placing['algorithm'], { network }: Cabling
 /** Whether every message has only one possible path. */
 function hasFixedPaths({ hasFaults, hasRouting }: Placing, { network }: Cabling): boolean {
   const { isTree, isComplete } = subnetworksOf(network);
-  return isTree || (isComplete && !hasFaults && !hasRouting);
+  return (isTree && !network.fallbackPaths) || (isComplete && !hasFaults && !hasRouting);
 }
 
 /** Whether `Subnetworks.of` gives the times of a placed job. Libraries and written algorithms also read its hosts. */

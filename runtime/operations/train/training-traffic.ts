@@ -1,4 +1,5 @@
 /** Runs a training again for the network view, to find the share of its time for which each cable is busy. */
+
 import type { PointTraffic } from '../../api/point-details.ts';
 import type { TrainSpec } from '../../api/run.ts';
 import type { LinkUsage } from '../../api/traffic.ts';
@@ -7,6 +8,7 @@ import { vertexNames } from '../../networks/routing/fabric-of.ts';
 import { pictureOfNetwork } from '../../networks/routing/picture-of.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import type { Prepared } from '../prepare.ts';
+import { usedNetwork } from './link-usage.ts';
 import type { NetworkHistory } from './network-history.ts';
 import type { TrainingTracer } from './run-training.ts';
 
@@ -26,7 +28,8 @@ export function trainingTraffic(spec: TrainSpec, run: (tracer: TrainingTracer) =
   const busiestLink = result.kept?.busiestLink;
   if (!found || !busiestLink) return failed({ code: 'run/failed', message: 'this training has sent no messages' });
   const { usage, history } = found;
-  const { network, fabric } = history.first;
+  const { fabric } = history.first;
+  const network = usedNetwork(history, usage);
   if (network.shape.nLinks > MOST_DRAWN_LINKS)
     return failed({ code: 'run/failed', message: 'the network is too large to draw' });
   const { sideOf, columns } = cablesOf(network);
@@ -39,9 +42,10 @@ export function trainingTraffic(spec: TrainSpec, run: (tracer: TrainingTracer) =
     load[side] = Math.max(load[side], Number((busy / usage.elapsed).toPrecision(5)));
   }
   const names = vertexNames(fabric.cables);
-  // With `routes`, the run can have switches that the picture of the topology merges.
+  // The run can have switches that the picture of the topology merges or omits.
   const picture =
-    spec.routes && pictureOfNetwork(topology.label, network, (vertex) => names(fabric.vertices?.[vertex] ?? vertex));
+    (spec.routes || network.beforeFallback) &&
+    pictureOfNetwork(topology.label, network, (vertex) => names(fabric.vertices?.[vertex] ?? vertex));
   return {
     ok: true,
     value: {

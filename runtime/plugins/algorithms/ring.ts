@@ -14,6 +14,7 @@ import {
   ringSteps,
 } from '../../collectives/index.ts';
 import { defineOrderingAlgorithm } from '../../networks/index.ts';
+import { ringSchedule, searchedChannels } from './nccl/rings.ts';
 import { ringsPart } from './shared/cluster-parts.ts';
 import { sendRun } from './shared/cluster-runs.ts';
 
@@ -37,7 +38,8 @@ The ring only sends in one direction. It uses a quarter of the links of a 2D tor
 whose GPUs have one NIC each, ring k uses rail k. With c NICs of bandwidth B, and NVLink that is faster than all NICs
 together, large messages take \`2 (n - 1) S / (n c B)\`. On grids, the rings alternate in direction. If all pairs of ranks have a link,
 n - 1 rings share none (n - 2 on 4 and 6 ranks), and reach the bound \`2 S / (n B)\`. Channels skip a ring with a slow cable if sharing another one is faster.
-On a network with several planes, the rings take them in turn.
+On a network with several planes, the rings take them in turn. On other direct cables between up to 32 ranks, such as the NVLinks of a DGX-1V,
+the search of \`nccl\` finds a ring for each channel. These rings run where they are faster, except with \`order: rank\`.
 
 **Large clusters** On large predefined machines, only two nodes are simulated, which gives the same time by symmetry. With channels, it is an estimate
 on an odd number of nodes, and where the rings have more than 33 million messages.
@@ -58,6 +60,7 @@ the same within 0.11 % (8 and 64 ranks, 1 MiB to 1 GiB). On k x k grids with eve
   },
   examples: ['ring', 'ring(order: rank)', 'ring(channels: 8)'],
   byLinks: 'oneForm',
+  searchesRings: ({ channels }) => channels > 1,
   keepsNumbers: ({ order }) => order === 'rank',
   requires: () => [],
   gathersForOthers: true,
@@ -71,6 +74,8 @@ the same within 0.11 % (8 and 64 ranks, 1 MiB to 1 GiB). On k x k grids with eve
     return next;
   },
   build: (network, { order, channels = 1 }) => {
+    const searched = network.shape.grid ? undefined : searchedChannels(network, channels);
+    if (searched) return ringSchedule(searched);
     const { nRanks } = network.shape;
     const lone = ringOrder(network, order);
     const circles = Array.from({ length: channels }, (_, nth): Ring => {
