@@ -22,8 +22,11 @@ path is relative to the \`.syncline\` file. The format is recognized by the cont
 | --- | --- |
 ${GRAPH_FORMATS.map(({ name, becomes }) => `| ${name} | ${becomes} |`).join('\n')}
 
-**Missing values** Links without a bandwidth get the \`bandwidth\` argument. Between GPUs, these are the paths over PCIe, which are omitted if
-NVLinks reach every GPU:
+**Missing values** Links without a bandwidth get the \`bandwidth\` argument. Without that argument, graphs of the Internet Topology Zoo use their
+\`LinkSpeedRaw\`, in bit/s.
+
+**PCIe** If NVLinks connect all GPUs of a server, only jobs on some of them use PCIe; see \`placed\`. Its speed comes from the file, or else from \`bandwidth\`.
+If neither gives it, these jobs assume PCIe 3.0, and their results have a note. The usual speeds are:
 
 ${PCIE_TABLE}
 

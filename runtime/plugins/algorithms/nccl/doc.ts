@@ -53,7 +53,8 @@ messages with \`Simple\`, with one startup and one latency, at ${percent(inSends
 **Networks** Nodes are detected from the links, as groups of ranks with faster links among themselves. If one switch connects all ranks, they are the
 GPUs of one node; in fat-trees, each rank is a node. On up to ${MOST_RANKS_SEARCHED} ranks, rings are searched on any cables, such as the NVLinks of a DGX-1; on up to ${MOST_RANKS_REPEATED}, the
 rings of one node are repeated in all nodes. As in NCCL, bandwidths choose the rings, so on irregular networks a faster cable can lead to a longer
-ring, and a tenth more time for small messages.
+ring, and a tenth more time for small messages. With two or more \`channels\` on direct cables, the search is limited to that many rings, and a limit that costs no
+bandwidth changes nothing. On tori, meshes and rails, explicit channels take the rings that \`ring\` describes.
 
 **Large clusters** On predefined machines and \`superpod\`, L and T have a closed form for any number of GPUs. On other networks they are counted
 from the messages; an all-reduce of more than about 350 GPUs then skips the rings, and says so. With \`fidelity analytic\`, \`flow\` or

@@ -6,6 +6,7 @@ import { itLong, sample } from '../../../size.ts';
 import { resultOf, specOf, timeOfLine } from './timed-text.ts';
 
 const TORUS = 'torus(4, 4, bandwidth: 16 GB/s)';
+const POD = 'superpod(2, 8, bandwidth: 450 GB/s, networkBandwidth: 50 GB/s)';
 const ROUND_ROBIN = '[8 * (r mod 2) + r div 2 for r in 0 ..< 16]';
 const resultOfLine = async (lines: string) => resultOf(await specOf(lines));
 
@@ -47,7 +48,7 @@ describe('placed jobs', () => {
   });
 
   it('change rails only on their own GPUs', async () => {
-    const spec = await specOf('alltoall 1 GiB on placed(h100(2), [0, 1, 9, 10]) using direct');
+    const spec = await specOf(`alltoall 1 GiB on placed(${POD}, [0, 1, 9, 10]) using direct`);
     // Rail 1 is the only one that both nodes own, and carries four quarters.
     assert.ok(resultOf(spec).time >= 2 ** 30 / 50e9);
   });
@@ -61,7 +62,7 @@ describe('placed jobs', () => {
 
   it('say where the model does not hold', async () => {
     const notesOn = async (ranks: string) =>
-      String((await resultOfLine(`allreduce 1 GiB on placed(h100(2), [${ranks}]) using nccl`)).notes);
+      String((await resultOfLine(`allreduce 1 GiB on placed(${POD}, [${ranks}]) using nccl`)).notes);
     assert.match(await notesOn('0, 9'), /only connected through idle ranks/);
     assert.doesNotMatch(await notesOn('0, 1, 8'), /counts as a node/);
   });

@@ -1,0 +1,78 @@
+/** A DGX-1V as a written topology and in the files that describe servers, and a runner for lines that use them. */
+import assert from 'node:assert/strict';
+import { createAnalyzer } from '../../../../language/analyze.ts';
+import type { SummaryRecord } from '../../../../runtime/api/run.ts';
+import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
+import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+
+/** The number of NVLinks between two GPUs. */
+export const NVLINKS = [
+  '01122000',
+  '10210200',
+  '12020010',
+  '21200001',
+  '20000112',
+  '02001021',
+  '00101202',
+  '00012120',
+].map((row) => [...row].map(Number));
+const GPUS = [...NVLINKS.keys()];
+
+const peersOf = (gpu: number): readonly number[] => GPUS.filter((peer) => NVLINKS[gpu][peer] > 0);
+
+function tableOf(self: string, cellOf: (count: number) => string): string {
+  const rows = NVLINKS.map((row, a) => [`GPU${a}`, ...row.map((count, b) => (a === b ? self : cellOf(count)))]);
+  return [['', ...GPUS.map((gpu) => `GPU${gpu}`)], ...rows].map((cells) => cells.join('\t')).join('\n');
+}
+
+function xmlOf(gpu: number): string {
+  const links = peersOf(gpu).map(
+    (peer) => `<nvlink target="${peer}" count="${NVLINKS[gpu][peer]}" tclass="0x030200"/>`,
+  );
+  return `<pci busid="${gpu}" link_speed="5 GT/s" link_width="16"><gpu dev="${gpu}" sm="70">${links.join('')}</gpu></pci>`;
+}
+
+const LOG = [
+  '=== System : maxBw 24.0 totalBw 24.0 ===',
+  'CPU/0 (1/2/-1)',
+  ...GPUS.flatMap((gpu) => [
+    `+ PCI[12.0] - GPU/${gpu + 1}000 (${gpu})`,
+    ...peersOf(gpu).map((peer) => `              + NVL[${25 * NVLINKS[gpu][peer]}.0] - GPU/${peer + 1}000`),
+  ]),
+  '==========================================',
+];
+
+const FILES: Readonly<Record<string, string>> = {
+  'smi.txt': tableOf('X', (count) => (count > 0 ? `NV${count}` : 'SYS')),
+  'p100.txt': tableOf('X', (count) => (count > 0 ? 'NV1' : 'SYS')),
+  'rocm.txt': `Link Type between two GPUs\n${tableOf('0', (count) => (count > 0 ? 'XGMI' : 'PCIE'))}`,
+  'topo.xml': `<system version="1"><cpu>${GPUS.map(xmlOf).join('')}</cpu></system>`,
+  'nccl.log': LOG.map((line) => `a:1:2 [0] NCCL INFO ${line}`).join('\n'),
+  'zoo.gml': 'graph [\nnode [ id 0 ]\nnode [ id 1 ]\nedge [ source 0 target 1 LinkSpeedRaw 10000000000.0 ]\n]',
+};
+
+const DECLARATIONS = `let nvlinks = ${JSON.stringify(NVLINKS)}
+topology written {
+  node gpu[8]
+  for a in 0 ..< 8, b in 0 ..< a {
+    if nvlinks[a][b] > 0 { link gpu[b] <-> gpu[a] (bandwidth: 25 GB/s, lanes: nvlinks[a][b]) }
+  }
+}
+topology server = fromFile("./smi.txt", bandwidth: 10 GB/s)
+optimizer punctual { x = x - 0.01 * average(gradientAt(x), deadline: 1 us) }`;
+
+const analyze = createAnalyzer(builtinCatalog, async (uri) => FILES[String(uri).split('/').at(-1) ?? '']);
+
+/** `time` is in s, for a collective and for a training. */
+export async function runOnServers(lines: string): Promise<SummaryRecord & { readonly time: number }> {
+  const { planned, issues } = await analyze(`${DECLARATIONS}\nexperiment e {\n${lines}\n}`, 'file:///servers.syncline');
+  assert.ok(planned, JSON.stringify(issues));
+  const [, record] = runExperiment(planned.plan.experiments[0], builtinCatalog);
+  assert.ok(record.type === 'summary', `${lines}: ${JSON.stringify(record)}`);
+  return { ...record, time: record.metrics.time ?? record.metrics.wallClock ?? Number.NaN };
+}
+
+export async function assertTime(lines: string, seconds: number, tolerance = 1e-3): Promise<void> {
+  const { time } = await runOnServers(lines);
+  assert.ok(Math.abs(time / seconds - 1) <= tolerance, `${lines}: ${time} s instead of ${seconds} s`);
+}
