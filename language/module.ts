@@ -2,6 +2,7 @@
  * Creates the services of the language for editors: Langium's services with ours. Works without a connection and
  * without files.
  */
+
 import { inject, LangiumCompletionParser, type Module } from 'langium';
 import {
   createDefaultModule,
@@ -32,6 +33,7 @@ import { SynclineInlayHintProvider } from './editor/inlay-hints.ts';
 import { ReferencePages } from './editor/reference-pages.ts';
 import { SynclineRenameProvider } from './editor/rename.ts';
 import { createRenameTrial } from './editor/rename-trial.ts';
+import type { Machine } from './editor/run-time-label.ts';
 import { SynclineSemanticTokenProvider } from './editor/semantic-tokens.ts';
 import { SynclineSignatureHelpProvider } from './editor/signature-help.ts';
 import { SynclineWorkspaceSymbolProvider } from './editor/workspace-symbols.ts';
@@ -47,16 +49,13 @@ export interface SynclineServices {
   readonly background: BackgroundChecks;
 }
 
-/**
- * `host` replaces shared services, such as the pacing of updates. `nWorkers` is the number of threads of a run, for
- * estimates.
- */
+/** `host` replaces shared services, such as the pacing of updates. */
 export function createSynclineServices(
   context: DefaultSharedModuleContext,
   given: Catalog | Catalogs,
   host: Module<LangiumSharedServices, PartialLangiumSharedServices> = {},
   inBackground: Background = { idle: AT_ONCE },
-  nWorkers = 1,
+  machine: Machine = { nWorkers: 1 },
 ): SynclineServices {
   const catalogs = toCatalogs(given);
   const shared = inject(
@@ -71,7 +70,7 @@ export function createSynclineServices(
     createDefaultModule({ shared }),
     SynclineGeneratedModule,
     plainModule(catalogs, () => background, client),
-    editorModule(catalogs, nWorkers, client, inBackground),
+    editorModule(catalogs, machine, client, inBackground),
   );
   const background: BackgroundChecks = connect(shared, syncline, catalogs, inBackground);
   shared.workspace.ConfigurationProvider.onConfigurationSectionUpdate(() => {
@@ -99,7 +98,7 @@ function sharedEditorModule(catalogs: Catalogs): Module<LangiumSharedServices, P
 
 function editorModule(
   catalogs: Catalogs,
-  nWorkers: number,
+  machine: Machine,
   client: AskClient,
   inBackground: Background,
 ): Module<LangiumServices, PartialLangiumServices> {
@@ -129,7 +128,7 @@ function editorModule(
       CodeLensProvider: () => new SynclineCodeLensProvider(catalogs, client),
       DocumentSymbolProvider: () => new SynclineDocumentSymbolProvider(),
       InlayHintProvider: ({ shared }) =>
-        new SynclineInlayHintProvider(catalogs, nWorkers, () => hintSettings(shared), delegate),
+        new SynclineInlayHintProvider(catalogs, machine, () => hintSettings(shared), delegate),
       FoldingRangeProvider: () => new SynclineFoldingRangeProvider(),
       Formatter: () => new SynclineFormatter(),
     },

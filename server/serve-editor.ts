@@ -1,4 +1,5 @@
 /** The language server process: connects the language, the files and the plugins. */
+
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,6 +17,7 @@ import { PluginAwareWorkspace } from './await-plugins.ts';
 import { createCheckThread } from './check-thread.ts';
 import { createIdleCollector } from './idle-gc.ts';
 import { PLUGINS_NOTIFICATION, readPluginOptions } from './plugin-messages.ts';
+import { createRunTimes } from './run-times.ts';
 import { prepareServer } from './serve.ts';
 import { textFileSystem } from './text-file-system.ts';
 import { createTorchModels, PYTHON_REQUEST } from './torch-models.ts';
@@ -85,6 +87,12 @@ export function serveEditor(args: readonly string[]): void {
     },
     delegate: createCheckThread(scriptOfServer()),
     nWorkers: Math.max(1, availableParallelism() - 1),
+    readTimes: createRunTimes(
+      async (): Promise<unknown> =>
+        (await shared.workspace.ConfigurationProvider.getConfiguration('syncline', 'cache'))?.folder,
+      // Some clients do not support this request.
+      () => void connection.languages.inlayHint.refresh().catch(() => undefined),
+    ),
   });
   const { shared } = server.services;
   trackActiveDocuments(shared);

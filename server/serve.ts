@@ -11,6 +11,7 @@ import { fileAccessOf } from '../language/data-reader.ts';
 import { documentInputs } from '../language/document-inputs.ts';
 import { PLAN_CHOICES_REQUEST, planChoices } from '../language/editor/plan-choices.ts';
 import { answerRequests } from '../language/editor/requests.ts';
+import type { Machine } from '../language/editor/run-time-label.ts';
 import { createSynclineServices, type SynclineServices } from '../language/module.ts';
 import { withPluginReplies } from '../language/pending-plugins.ts';
 import { PLAN_REQUEST, planDocument } from '../language/plan-request.ts';
@@ -36,7 +37,7 @@ import { quickPlan } from './quick-plan.ts';
 import { limitSetupErrors } from './setup-errors.ts';
 import { INPUTS_REQUEST, trackInputs } from './track-inputs.ts';
 
-export interface ServerHost {
+export interface ServerHost extends Machine {
   readonly connection: Connection;
   readonly files: FileSystemProvider;
   readonly catalogs: Catalogs;
@@ -50,13 +51,11 @@ export interface ServerHost {
   readonly services?: Module<LangiumSharedServices, PartialLangiumSharedServices>;
   /** Does slow checks in another thread. */
   readonly delegate?: Delegate;
-  /** Worker threads of a run, for time estimates. */
-  readonly nWorkers: number;
 }
 
 /** Listeners can be added before `start` opens the connection. */
 export function prepareServer(host: ServerHost): { readonly services: SynclineServices; start(): void } {
-  const { connection, files, catalogs, watch, nWorkers, delegate } = host;
+  const { connection, files, catalogs, watch, nWorkers, readTimes, delegate } = host;
   keepUriSpelling(connection);
   fitToClient(connection);
   const scheduler = createIdleScheduler();
@@ -65,7 +64,7 @@ export function prepareServer(host: ServerHost): { readonly services: SynclineSe
     catalogs,
     { ...host.services, lsp: { DocumentUpdateHandler: (shared) => new PacedUpdateHandler(shared, watch) } },
     { idle: scheduler.idle, ...(delegate && { delegate }) },
-    nWorkers,
+    { nWorkers, readTimes },
   );
   const { shared } = services;
   limitSetupErrors(connection, (uri) => shared.workspace.TextDocuments.get(uri) !== undefined);

@@ -31,14 +31,7 @@ import { objectSlots, perObject } from '../queries/per-object.ts';
 import type { Slot } from '../queries/slot.ts';
 import { constantOf } from '../semantics/context.ts';
 import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
-import { choosingSeconds } from '../semantics/estimates/choosing-seconds.ts';
-import {
-  type Estimated,
-  IN_BACKGROUND,
-  isUpperBound,
-  quickEstimate,
-  roughTime,
-} from '../semantics/estimates/estimate-time.ts';
+import { type Estimated, IN_BACKGROUND, quickEstimate } from '../semantics/estimates/estimate-time.ts';
 import { finished, finishedWithPauses } from '../semantics/estimates/run-steps.ts';
 import { paramAt } from '../semantics/expectation.ts';
 import { unitOfType } from '../semantics/types.ts';
@@ -49,6 +42,7 @@ import { describeShape } from './describe-shape.ts';
 import { LOWER_BOUND } from './lower-bound.ts';
 import { memoryText } from './memory-text.ts';
 import { type MethodHints, methodHints } from './method-hints.ts';
+import { estimatedLabel, type Machine, type MeasuredTimes, measuredLabel } from './run-time-label.ts';
 
 /** Names of the settings. */
 export type HintKind =
@@ -69,6 +63,7 @@ interface Known {
   readonly file: ElaboratedFile;
   /** Worker threads of a run. */
   readonly nWorkers: number;
+  readonly times: MeasuredTimes | undefined;
   /** Does slow work in another thread; `undefined` if it has no result. */
   readonly ask: <T>(work: PortableWork<Estimated, T>, experiment: Experiment) => Promise<T | undefined>;
   readonly token: Cancellation.CancellationToken;
@@ -97,11 +92,11 @@ const slotsOfWork = perObject('slow hints', ({ name }: { readonly name: string }
 export class SynclineInlayHintProvider implements InlayHintProvider {
   private readonly catalogs: Catalogs;
   private readonly readSettings: ReadHintSettings;
-  private readonly nWorkers: number;
+  private readonly machine: Machine;
   private readonly delegate: Delegate | undefined;
 
-  constructor(catalogs: Catalogs, nWorkers: number, readSettings: ReadHintSettings, delegate?: Delegate) {
-    this.nWorkers = nWorkers;
+  constructor(catalogs: Catalogs, machine: Machine, readSettings: ReadHintSettings, delegate?: Delegate) {
+    this.machine = machine;
     this.catalogs = catalogs;
     this.readSettings = readSettings;
     this.delegate = delegate;
@@ -118,10 +113,12 @@ export class SynclineInlayHintProvider implements InlayHintProvider {
     token: Cancellation.CancellationToken,
   ): Promise<{ readonly hints: Promise<InlayHint[]> }> {
     const settings = (await this.readSettings()) ?? {};
+    const { nWorkers, readTimes } = this.machine;
+    const times = await readTimes?.();
     const wanted = Object.entries(HINTS).filter(([kind]) => settings[kind as HintKind] !== false);
     const catalog = this.catalogs(document);
     const ask: Known['ask'] = (work, experiment) => this.resultOf(work, experiment, catalog, token);
-    const known = { catalog, file: elaborated(document, catalog), nWorkers: this.nWorkers, ask, token };
+    const known = { catalog, file: elaborated(document, catalog), nWorkers, times, ask, token };
     const { start, end } = range;
     const begun: (Hint | Promise<Hint>)[] = [];
     const visit = (node: AstNode): void => {
@@ -174,21 +171,20 @@ function networkSize(node: AstNode, { catalog, file }: Known): Hint {
   return behind(node.body ? openingBrace(node.body) : node.$cstNode, describeShape(found.expr, catalog));
 }
 
-/** `36 points × 5 seeds, ~2 s` at the end of the first line of an experiment; times below 1 s are left out. */
-function pointCount(node: AstNode, { file, catalog, nWorkers, ask }: Known): Hint | Promise<Hint> {
+/** `36 points × 5 seeds, ~2 s` at the end of the first line of an experiment. */
+function pointCount(node: AstNode, { file, catalog, nWorkers, times, ask }: Known): Hint | Promise<Hint> {
   const experiment = ast.isExperiment(node) ? unaffectedPlanOf(node, file) : undefined;
   if (!experiment || !ast.isExperiment(node)) return undefined;
   const nRuns = countRuns(experiment);
   const seeds = experiment.repeat > 1 ? ` × ${countOf(experiment.repeat, 'seed')}` : '';
   const amount = experiment.search ? countOf(nRuns, 'run') : countOf(countPoints(experiment.axes), 'point') + seeds;
   const hint = behind(openingBrace(node), amount);
-  const withTime = (onOneCore: number | null | undefined): Hint => {
-    const alone = onOneCore ? choosingSeconds(experiment) : 0;
-    const seconds = alone + ((onOneCore ?? 0) - alone) / Math.min(nWorkers, nRuns);
-    return hint && seconds >= 1
-      ? { ...hint, label: `${hint.label}, ${isUpperBound(experiment) ? 'up to ' : ''}~${roughTime(seconds)}` }
-      : hint;
-  };
+  const withLabel = (time: string | undefined): Hint =>
+    hint && time ? { ...hint, label: `${hint.label}, ${time}` } : hint;
+  const measured = times?.lastRunOf(experiment);
+  if (measured !== undefined) return withLabel(measuredLabel(measured));
+  const withTime = (onOneCore: number | null | undefined): Hint =>
+    withLabel(estimatedLabel(experiment, onOneCore ?? 0, nWorkers, times));
   const quick = quickEstimate(experiment, catalog);
   return quick === IN_BACKGROUND ? ask(ESTIMATE, experiment).then(withTime) : withTime(quick);
 }

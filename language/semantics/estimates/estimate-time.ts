@@ -363,9 +363,9 @@ const LARGER: readonly (readonly [seconds: number, unit: string])[] = [
 ];
 
 /** Rounds to one digit: `2 s`, `40 min`, `3 h`, `20 days`, `less than 1 s`. */
-export function roughTime(seconds: number): string {
+export function roughTime(seconds: number, nDigits = 1): string {
   // From two of a unit on, that unit is used.
   const [size, unit] = LARGER.find(([each]) => seconds >= 2 * each) ?? [1, 's'];
-  const rounded = Number((seconds / size).toPrecision(1));
+  const rounded = Number((seconds / size).toPrecision(nDigits));
   return rounded < 1 ? 'less than 1 s' : `${rounded.toLocaleString('en')} ${unit}`;
 }

@@ -9,6 +9,8 @@ import { writePoints } from './write-points.ts';
 export interface OpenStore {
   readonly ofRun: StoreOfRun;
   keep(entry: NewEntry): void;
+  /** Whether any point was computed and stored. */
+  hasNewPoints(): boolean;
   /** The error of the system after which nothing more is stored. */
   readonly problem: string | undefined;
   /** Brings the store back within its limit. */
@@ -33,6 +35,7 @@ export function openStore({ folder, limit, fresh = false, resume }: StoreRequest
       writer.add(family, entry);
       if (writer.size - tidied > SHARE * limit) tidy();
     },
+    hasNewPoints: () => writer.size > 0,
     get problem() {
       return writer.problem;
     },

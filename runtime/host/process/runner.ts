@@ -13,6 +13,7 @@ import { countPoints } from '../../base/expr/grid.ts';
 import { createPointRunner, type PointRunner } from '../../operations/run-point.ts';
 import { builtinCatalog } from '../../plugins/catalog.ts';
 import { codeId } from '../cache/code-id.ts';
+import { startDuration } from '../cache/durations.ts';
 import { type OpenStore, openStore } from '../cache/open-store.ts';
 import { DataFileError, loadLargeFiles } from '../files/load-large-files.ts';
 import { createGradientThreads, type GradientThreadsOptions } from '../gradients/gradient-threads.ts';
@@ -25,12 +26,10 @@ import { loggingInputs, useInputLog } from '../torch/input-log.ts';
 import { connectTorch } from '../torch/torch-link.ts';
 import { answerStream } from './answer-stream.ts';
 import { endWithParent } from './end-with-parent.ts';
+import { FEWEST_RUNS_FOR_WORKERS } from './hand-over.ts';
 import { writeProgress } from './progress-pipe.ts';
 import { type ReadRequest, RequestError, readRunRequest } from './run-request.ts';
 import { tellMemory } from './tell-memory.ts';
-
-/** With fewer runs, starting threads usually takes longer than it saves. */
-const FEWEST_RUNS_FOR_WORKERS = 4;
 
 const answers = answerStream();
 
@@ -43,6 +42,7 @@ async function main(): Promise<number> {
   const code = codeId();
   for await (const line of readLines(process.stdin)) {
     const request = readRunRequest(line);
+    const saveDuration = request.store && startDuration(request.store.folder, request.experiment, performance);
     useStopFile(request.stopFile);
     useInputLog(request.inputLog);
     useEarlierAttempt(request.earlierAttempt);
@@ -53,6 +53,8 @@ async function main(): Promise<number> {
       for await (const lines of linesOf(request, runPoint, gradients, store)) {
         if (!answers.write(lines)) await once(answers, 'drain');
       }
+      const isWhole = !request.shard && !request.earlierAttempt;
+      if (isWhole && store?.hasNewPoints()) saveDuration?.();
     } finally {
       disconnect();
       store?.close();

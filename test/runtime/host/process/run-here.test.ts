@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { type Experiment, type ExperimentPlan, PLAN_VERSION } from '../../../../runtime/api/plan.ts';
 import type { RunRecord } from '../../../../runtime/api/run.ts';
+import { durationKey, readDurations } from '../../../../runtime/host/cache/durations.ts';
 import { type OpenStore, openStore } from '../../../../runtime/host/cache/open-store.ts';
 import type { StoreRequest } from '../../../../runtime/host/cache/store-request.ts';
 import { type Placement, runHereIfShort } from '../../../../runtime/host/process/run-here.ts';
@@ -107,6 +108,27 @@ describe('a run in the current process', () => {
       // A failed point is computed again.
       assert.deepEqual([first.nKept, second.nKept], [2, 0]);
       assert.equal((await run(SWEEP, 'quick', { store: { ...store, fresh: true } })).nKept, 0);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+
+  it('uses the cache by the time that has elapsed, and from the start in the next run', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'syncline-here-'));
+    const store = { folder, limit: 1e9 };
+    const steps = experiment({ run: train({ stop: { form: 'steps', count: literal(3) } }) });
+    try {
+      assert.equal((await run(steps, 'quick', { store })).nKept, 0);
+      assert.deepEqual(readDurations(folder), []);
+      // The clock passes the limit only while the point runs.
+      let readings = 0;
+      const first = await run(steps, 'quick', { store }, () => (readings++ < 5 ? 0 : 6000));
+      assert.equal(first.nKept, 1);
+      assert.ok(first.fractions.length > 0);
+      readings = 0;
+      const second = await run(steps, 'quick', { store }, () => (readings++ < 5 ? 0 : 9000));
+      assert.deepEqual([second.records, second.fractions, second.nKept], [first.records, [], 0]);
+      assert.deepEqual(readDurations(folder), [{ name: steps.name, key: durationKey(steps), seconds: 6 }]);
     } finally {
       rmSync(folder, { recursive: true });
     }
