@@ -18,7 +18,7 @@ export type StoredMatrix = Float64Array | SparseRows;
 /** Limits the copy for the kernels to 48 MB. */
 const MAX_RESIDENT_ENTRIES = 4_000_000;
 /** Multiplications of one product below which copying its vectors takes longer than the kernels save. */
-const MIN_KERNEL_WORK = 2000;
+const MIN_KERNEL_WORK = 300;
 /** Multiplications before the matrix is copied for the kernels, so that short runs do not pay for it. */
 const WARM_UP_WORK = 1e7;
 /** Bytes of a sparse entry in the kernels: its value and an address. */

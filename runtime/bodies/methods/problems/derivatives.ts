@@ -4,8 +4,14 @@ import { applied, type Formula, type Operation } from '../loops/formula.ts';
 /** Numbers that derivatives need. They follow those of the formula. */
 export const CONSTANTS = [0, 1, 2] as const;
 
-/** `nNumbers`: those of the formula. Returns `undefined` where the derivative is 0. */
-export function derivativeOf(whole: Formula, vector: number, nNumbers: number): Formula | undefined {
+/** The derivatives of `max(a, b)` and `min(a, b)`, without a list of arguments for each component. */
+const SELECTED: readonly Operation[] = [
+  { name: 'is first', apply: (y, a, b) => +(a === y) & +(b !== y) },
+  { name: 'is second', apply: (y, _, b) => +(b === y) },
+];
+
+/** `nNumbers`: those of the formula. `value` stands for its result. Returns `undefined` where the derivative is 0. */
+export function derivativeOf(whole: Formula, vector: number, nNumbers: number, value = whole): Formula | undefined {
   const [zero, one, two] = CONSTANTS.map((_, k): Formula => ({ number: nNumbers + k }));
   const chain = (a: Formula, b: Formula): Formula => (a === one ? b : b === one ? a : applied('chainRule', a, b));
 
@@ -18,6 +24,8 @@ export function derivativeOf(whole: Formula, vector: number, nNumbers: number): 
   ): Formula {
     if (partials) return partials({ a: args[0], b: args[1], result, zero, one, two, op: applied })[k];
     if (!derivative) return zero;
+    if (args.length === 2 && (name === 'max' || name === 'min'))
+      return { operation: SELECTED[k], args: [result, ...args] };
     return { operation: { name: `${name} by ${k}`, apply: derivative(k) }, args: [result, ...args] };
   }
 
@@ -25,7 +33,7 @@ export function derivativeOf(whole: Formula, vector: number, nNumbers: number): 
     if (!('operation' in formula)) return 'vector' in formula && formula.vector === vector ? one : undefined;
     const { operation, args } = formula;
     const terms = args.flatMap((arg, k) => {
-      const factor = partial(formula, operation, args, k);
+      const factor = partial(formula === whole ? value : formula, operation, args, k);
       const inner = factor === zero ? undefined : derive(arg);
       return inner ? [chain(factor, inner)] : [];
     });

@@ -1,7 +1,7 @@
 /** Records how values follow from the weights of a problem, and carries the gradient of the loss back through them. */
 import type { Expr } from '../../../api/expr.ts';
 import { byComponent } from '../loops/by-component.ts';
-import { applied, type Split, splitFormula } from '../loops/formula.ts';
+import { applied, type Formula, type Split, splitFormula } from '../loops/formula.ts';
 import { commonShape, createTensor, reshape, type Shape, stridesOf, type Tensor, tensorOn } from '../tensor.ts';
 import { CONSTANTS, derivativeOf } from './derivatives.ts';
 
@@ -68,12 +68,15 @@ export function differentiable(expr: Expr, isVector: (name: string) => boolean):
   const { formula, vectors, numbers } = splitFormula(expr, isVector);
   const forward = byComponent(formula);
   const by = { vector: vectors.length };
-  const backward = vectors.map((_, k) => {
-    const derivative = derivativeOf(formula, k, numbers.length);
-    if (!derivative) return undefined;
-    const product = applied('chainRule', by, derivative);
-    return { write: byComponent(product), add: byComponent(applied('+', { vector: vectors.length + 1 }, product)) };
-  });
+  const loopsWith = (value: Formula) =>
+    vectors.map((_, k) => {
+      const derivative = derivativeOf(formula, k, numbers.length, value);
+      if (!derivative) return undefined;
+      const product = applied('chainRule', by, derivative);
+      return { write: byComponent(product), add: byComponent(applied('+', { vector: vectors.length + 2 }, product)) };
+    });
+  // The derivatives of `tanh` and `exp` read the result, unless it was skipped.
+  const [recomputing, reading] = [formula, { vector: vectors.length + 1 }].map(loopsWith);
   const term = createTensor();
   const all = Float64Array.of(...numbers.map(() => 0), ...CONSTANTS);
   const withConstants = (given: readonly number[]): Float64Array => {
@@ -85,20 +88,21 @@ export function differentiable(expr: Expr, isVector: (name: string) => boolean):
     numbers,
     apply(operands, given, tape) {
       const out = tape.allocate(commonShape(operands));
-      if (tape.skipped?.has(expr)) out.data.fill(0);
+      const isSkipped = tape.skipped?.has(expr);
+      if (isSkipped) out.data.fill(0);
       else forward(out, operands, withConstants(given));
       if (!operands.some(tape.has)) return out;
       tape.record(out, (gradient) => {
         const byResult = tensorOn(gradient, out.rows, out.columns);
         for (let k = 0; k < operands.length; k++) {
           const into = tape.gradientOf(operands[k]);
-          const loops = backward[k];
+          const loops = (isSkipped ? recomputing : reading)[k];
           if (!into || !loops) continue;
           if (into.length === gradient.length) {
             const sum = tensorOn(into, out.rows, out.columns);
-            loops.add(sum, [...operands, byResult, sum], withConstants(given));
+            loops.add(sum, [...operands, byResult, out, sum], withConstants(given));
           } else {
-            loops.write(term, [...operands, byResult], withConstants(given));
+            loops.write(term, [...operands, byResult, out], withConstants(given));
             addRepeated(into, operands[k], term);
           }
         }

@@ -1,18 +1,14 @@
 /** Words for matrices: products, transposes, orthonormal columns, powers and linear systems. */
 import { EigenvalueDecomposition, LuDecomposition, Matrix } from 'ml-matrix';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
-import { addPlainProduct, addProduct } from '../../../base/vector/add-product.ts';
 import { writeLeadingEigenvectors } from '../../../base/vector/leading-eigenvectors.ts';
-import { createWorkspace } from '../../../base/vector/workspace.ts';
 import { copyInto, createTensor, reshape, type Shape, shapeText, type Tensor } from '../tensor.ts';
+import { addMatmul, LEAST_FOR_KERNELS } from './add-matmul.ts';
 import { writing } from './vectors.ts';
 import { MATRIX_PARAM, type Outline, perComponent, sized, type Word, type WordParam } from './word.ts';
 
 /** A word takes a matrix of another shape. */
 export class MatrixError extends EvaluationError {}
-
-/** Multiplications below which copying to the memory of the vector instructions takes longer than plain loops. */
-const LEAST_FOR_KERNELS = 512;
 
 /** ns */
 const [PER_MULTIPLICATION, PER_PLAIN_MULTIPLICATION, PER_KERNEL_CALL] = [0.25, 4, 700];
@@ -53,30 +49,16 @@ export const PRODUCT: Word = {
   backTime: ([a, b]: [Outline?, Outline?]) => PER_PLAIN_MULTIPLICATION * countMultiplications(a, b),
   start() {
     const out = createTensor();
-    const workspaces = new Map<string, () => Readonly<Record<'left' | 'right' | 'sum', Float64Array>>>();
     return (a: Tensor, b: Tensor) => {
-      const [m, k, n] = [a.rows, a.columns, b.columns];
       checkProduct(a, b);
-      const result = reshape(out, m, n);
-      if (m * k * n < LEAST_FOR_KERNELS || n === 1) {
-        addPlainProduct({ of: result.fill(0), row: n }, { of: a.data, row: k }, { of: b.data, row: n }, m, k, n);
-        return out;
-      }
-      const key = `${m} ${k} ${n}`;
-      const workspace = workspaces.get(key) ?? createWorkspace({ left: m * k, right: k * n, sum: m * n });
-      workspaces.set(key, workspace);
-      const { left, right, sum } = workspace();
-      left.set(a.data);
-      right.set(b.data);
-      addProduct({ of: sum.fill(0), row: n }, { of: left, row: k }, { of: right, row: n }, m, k, n);
-      result.set(sum);
+      addMatmul(reshape(out, a.rows, b.columns).fill(0), a.data, b.data, a.rows, a.columns, b.columns);
       return out;
     };
   },
   back(by, [a, b]: Tensor[], [intoA, intoB]) {
     const [m, k, n] = [a.rows, a.columns, b.columns];
-    if (intoA) addPlainProduct({ of: intoA, row: k }, { of: by, row: n }, { of: transposed(b).data, row: k }, m, n, k);
-    if (intoB) addPlainProduct({ of: intoB, row: n }, { of: a.data, row: 1, column: k }, { of: by, row: n }, k, m, n);
+    if (intoA) addMatmul(intoA, by, transposed(b).data, m, n, k);
+    if (intoB) addMatmul(intoB, a.data, by, k, m, n, true);
   },
 };
 
