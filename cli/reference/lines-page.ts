@@ -29,6 +29,10 @@ const FORMS: Readonly<Record<string, readonly Row[]>> = {
       'stops at the first step that meets the condition, or at the end of its budget, in any unit of `for` (by default ten million steps)',
     ],
     [
+      '`... until CONDITION every K steps within N steps`',
+      'tests the condition only [every K steps](timing.md#when-a-loss-is-reached), which saves measurements',
+    ],
+    [
       '`... across WORKERS ...`',
       'each step uses one gradient from every worker: `across workers(20, corrupted: 40%, attack: signFlip, aggregator: median)`',
     ],
