@@ -17,7 +17,7 @@ export function observePruner(
     prepare: (step) => step === due && needsModel,
     mayEnd(step) {
       if (step !== due) return false;
-      run.meter.measureProgress(step, true);
+      run.meter.measureProgress(step);
       return pruner.stops(run.metrics(step));
     },
     observe(step) {

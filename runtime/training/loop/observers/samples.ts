@@ -31,7 +31,7 @@ export function createStepKeeper(run: ObservedRun, options: TrainOptions): StepK
   function keepIterates(step: number): Meter {
     copy ??= new Float64Array(x.length);
     ofCopy ??= createMeter(training, options, copy);
-    ofCopy.measureProgress(step, options.trace !== undefined);
+    ofCopy.measureProgress(step);
     copy.set(x);
     return ofCopy;
   }
