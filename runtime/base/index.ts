@@ -31,7 +31,7 @@ export { addNumbers } from './vector/add-numbers.ts';
 export { addProduct, type Rows, type Strided, vectorWork } from './vector/add-product.ts';
 export { mixColumns, sumColumns } from './vector/columns.ts';
 export { copyIn, copyOut, STAGING_LENGTH } from './vector/convert.ts';
-export { crossEntropyRows } from './vector/cross-entropy-rows.ts';
+export { crossEntropyLosses, crossEntropyRows } from './vector/cross-entropy-rows.ts';
 export { exponentials } from './vector/exponentials.ts';
 export { createGatherRows } from './vector/gather-rows.ts';
 export { gelu, geluBack } from './vector/gelu.ts';

@@ -1,6 +1,6 @@
 /** `syncline/plugin/training`: parts of optimizers, workers, data sets and neural layers. */
 export { staysBounded } from './methods/bounded.ts';
-export { meanOfColumns, sortedColumn, squaresOfColumns } from './methods/columns.ts';
+export { meanOfColumns, sortedColumn, squaresOfColumns, writeSquaredDistances } from './methods/columns.ts';
 export {
   crossEntropy,
   crossEntropyDerivatives,
@@ -70,7 +70,7 @@ export {
 } from './methods/gossip/mixing-params.ts';
 export { checkEdgeCount, checkPerEdge, type PerEdge, perEdgeParam } from './methods/gossip/per-edge.ts';
 export { gradientMethod, layersOf, prefixState, startGradientMethod } from './methods/gradient-method.ts';
-export { countKept, topKIndices } from './methods/largest.ts';
+export { countKept, topKByMagnitude, topKIndices } from './methods/largest.ts';
 export { layerOf, layerSize, normOfLayer, trustRatio } from './methods/layer-norms.ts';
 export { writeMeasured } from './methods/measured-figures.ts';
 export { checkMilestones, checkPieces, pieceAt } from './methods/pieces.ts';
@@ -91,7 +91,7 @@ export {
   scheduled,
   WEIGHT_DECAY_PARAM,
 } from './methods/step-params.ts';
-export { createColumnMedians } from './methods/workers/column-medians.ts';
+export { createColumnMedians, createTrimmedMeans } from './methods/workers/column-medians.ts';
 export { COMBINES, combineChanges } from './methods/workers/combine-changes.ts';
 export { withBlock } from './methods/workers/gradient-blocks.ts';
 export {

@@ -8,7 +8,7 @@ import { memoryOfKernels } from './load-kernels.ts';
 /** Numbers of 64 bits that are converted at once. They fit into the fastest cache. */
 const AT_ONCE = 2048;
 /** Fewer numbers are converted faster by `set`. */
-const FEWEST = 128;
+const FEWEST = 32;
 
 /** The length that `stage` needs in a workspace. */
 export const STAGING_LENGTH = 2 * AT_ONCE;

@@ -1,7 +1,8 @@
-/** The derivatives of the cross-entropy for many samples in a workspace. They are computed with 64 bits, and rounded when stored. */
+/** The cross-entropy and its derivatives for many samples in a workspace. They are computed with 64 bits, and rounded when stored. */
 import type { Numbers } from '../../api/trained-layer.ts';
 import { memoryOfKernels } from './load-kernels.ts';
 import { KEPT, LISTS } from './reserved.ts';
+import { SCRATCH_LENGTH, scratchMemory, scratchPointer } from './scratch.ts';
 
 export interface ScoredRows {
   /** `nRows` rows of `n` classes. */
@@ -42,6 +43,46 @@ export function crossEntropyPlainRows(
     for (let c = 0; c < n; c++) sum += shares[c];
     for (let c = 0; c < n; c++) to[from + c] = ((shares[c] / sum - (c === labels[row] ? 1 : 0)) / over) * times;
   }
+}
+
+/** Scores that stay in the fastest cache. */
+const SCORES_AT_ONCE = 1024;
+
+/** Writes `-log softmax(row)[label]` for each row to `out`, which may be any array. Returns the number of correct predictions. */
+export function crossEntropyLosses(rows: ScoredRows, out: Float64Array): number {
+  const { scores, labels, nRows, n } = rows;
+  const scratch = scratchMemory();
+  if (!scratch || n + 2 > SCRATCH_LENGTH) return crossEntropyPlainLosses(rows, out);
+  const { kernels, numbers } = scratch;
+  const size = scores.BYTES_PER_ELEMENT;
+  const kernel = size === 4 ? kernels.crossEntropyTerms32 : kernels.crossEntropyTerms64;
+  const atOnce = Math.ceil(SCORES_AT_ONCE / n);
+  let nCorrect = 0;
+  for (let first = 0; first < nRows; first += atOnce) {
+    const count = Math.min(atOnce, nRows - first);
+    nCorrect += kernel(
+      scores.byteOffset + size * first * n,
+      labels.byteOffset + size * first,
+      scratchPointer(0),
+      count,
+      n,
+    );
+    for (let k = 0; k < count; k++) out[first + k] = Math.log(numbers[2 * k]) - numbers[2 * k + 1];
+  }
+  return nCorrect;
+}
+
+export function crossEntropyPlainLosses({ scores, labels, nRows, n }: ScoredRows, out: Float64Array): number {
+  let nCorrect = 0;
+  for (let row = 0, from = 0; row < nRows; row++, from += n) {
+    let best = 0;
+    let sum = 0;
+    for (let c = 1; c < n; c++) if (scores[from + c] > scores[from + best]) best = c;
+    for (let c = 0; c < n; c++) sum += plainDecay(scores[from + c] - scores[from + best]);
+    out[row] = Math.log(sum) - (scores[from + labels[row]] - scores[from + best]);
+    if (best === labels[row]) nCorrect++;
+  }
+  return nCorrect;
 }
 
 /** The logarithm of 2, as a sum whose first part has so few digits that its multiples are exact. */

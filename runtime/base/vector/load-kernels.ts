@@ -36,6 +36,7 @@ type Windows = (
 /** See runtime/base/vector/kernels for the arguments. */
 type OfLayer = (...given: readonly (number | boolean)[]) => void;
 type WithStatus = (...given: readonly number[]) => 0 | 1;
+type WithCount = (...given: readonly number[]) => number;
 
 export interface Kernels {
   readonly multiply64: Multiply;
@@ -70,6 +71,13 @@ export interface Kernels {
   readonly softmaxRowsBack32: OfLayer;
   readonly crossEntropyRows64: OfLayer;
   readonly crossEntropyRows32: OfLayer;
+  readonly crossEntropyTerms64: WithCount;
+  readonly crossEntropyTerms32: WithCount;
+  readonly columnMeans: OfLayer;
+  readonly trimmedColumnMeans: OfLayer;
+  readonly addSquaredDistances: OfLayer;
+  readonly topMagnitudes: OfLayer;
+  readonly elementwise: OfLayer;
   readonly gatherRows: OfLayer;
   readonly descend: OfLayer;
   readonly addDiagonalProduct: OfLayer;

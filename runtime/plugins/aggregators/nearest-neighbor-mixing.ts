@@ -1,7 +1,8 @@
 /** Replaces each gradient by the mean of its nearest neighbors before another rule aggregates them. */
 import { defineAggregator } from '../../api/team.ts';
+import { writeSquaredDistances } from '../../training/index.ts';
 import { distanceFlops, neighborFlops } from './shared/flops.ts';
-import { krumWork, writeSquaredDistances } from './shared/krum-scores.ts';
+import { krumWork } from './shared/krum-scores.ts';
 
 export const nearestNeighborMixing = defineAggregator({
   name: 'nearestNeighborMixing',

@@ -3,7 +3,7 @@
 import { currentDevice } from '../../api/device/device.ts';
 import { writeTrimmedMean } from '../../api/device/formulas.ts';
 import { defineAggregator } from '../../api/team.ts';
-import { sortedColumn } from '../../training/index.ts';
+import { createTrimmedMeans } from '../../training/index.ts';
 import { sortFlops } from './shared/flops.ts';
 
 export const trimmedMean = defineAggregator({
@@ -54,18 +54,6 @@ them. With \`trim: 0\`, it is the mean; with the largest possible \`trim\`, the 
   build: ({ trim }, { nWorkers, dimension }) => {
     const flops = (): number => dimension * (sortFlops(nWorkers) + nWorkers - 2 * trim);
     if (currentDevice()) return { state: {}, flops, combine: (rows, out) => writeTrimmedMean(out, rows, trim) };
-    const column = new Float64Array(nWorkers);
-    return {
-      state: {},
-      flops,
-      combine(rows, out) {
-        for (let i = 0; i < out.length; i++) {
-          sortedColumn(rows, out.length, i, column);
-          let sum = 0;
-          for (let place = trim; place < nWorkers - trim; place++) sum += column[place];
-          out[i] = sum / (nWorkers - 2 * trim);
-        }
-      },
-    };
+    return { state: {}, flops, combine: createTrimmedMeans(nWorkers, trim) };
   },
 });

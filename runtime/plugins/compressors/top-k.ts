@@ -4,7 +4,7 @@ import type { Param } from '../../api/descriptor.ts';
 import { currentDevice } from '../../api/device/device.ts';
 import type { Finding } from '../../api/issue.ts';
 import { defineCompressor } from '../../api/team.ts';
-import { topKIndices } from '../../training/index.ts';
+import { topKByMagnitude } from '../../training/index.ts';
 import {
   COUNT_PARAM,
   checkSparsity,
@@ -129,6 +129,7 @@ with \`share: 100%\` it changes nothing.`,
         const to = Math.min(from + part.chunk, part.offset + part.size);
         return {
           from,
+          values: numbers.subarray(from, to),
           sizes: sizes.subarray(from, to),
           scratch: scratch.subarray(from, to),
           nSent: keptCoordinates({ share, count }, to - from),
@@ -142,13 +143,10 @@ with \`share: 100%\` it changes nothing.`,
         out.fill(0);
         for (const { places, chunks, transform, from = 0, to = 0 } of parts) {
           transform?.toFrequencies(numbers.subarray(from, to));
-          for (const one of chunks) {
-            for (let i = 0; i < one.sizes.length; i++) one.sizes[i] = Math.abs(numbers[one.from + i]);
-          }
           let found = 0;
           for (const one of chunks) {
             const largest = places.subarray(found, found + one.nSent);
-            topKIndices(one.sizes, one.scratch, largest);
+            topKByMagnitude(one.values, one.sizes, one.scratch, largest);
             for (let k = 0; k < largest.length; k++) largest[k] += one.from;
             found += one.nSent;
           }

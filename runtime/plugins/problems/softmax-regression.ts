@@ -134,7 +134,7 @@ difference of the rows.`,
       }
     }
     const local = localData({ train, test, validation, partition: sampler, split, setting }, (x, samples) => {
-      const { loss, accuracy } = createJudge(samples, nClasses)(x);
+      const { loss, accuracy } = createJudge(samples, nClasses).evaluate(x);
       return { loss: loss + penaltyAt(x), meanLoss: loss, accuracy };
     });
     return withL1(
@@ -148,7 +148,7 @@ difference of the rows.`,
           const n = sampler.size(worker);
           if (isWhole && !isSelected && !relabel) {
             writeScaled(x, regularization, out);
-            outputGradients.set(judgeTrain(x).outputGradients);
+            judgeTrain.differentiate(x, outputGradients);
             affine.addMean(outputGradients, features, local.samples().rows, n, out);
           } else {
             draw(n, random, worker, relabel);
@@ -163,11 +163,14 @@ difference of the rows.`,
           },
         },
         smoothness: (worker) => dataSmoothness(local.samples(worker), { bias: true }) / 2 + regularization,
-        batchLoss: (x, random, worker) =>
-          createJudge(drawBatch(train, sampler, random, worker), nClasses)(x).loss + penaltyAt(x),
+        batchLoss(x, random, worker) {
+          const judge =
+            isWhole && !isSelected ? judgeTrain : createJudge(drawBatch(train, sampler, random, worker), nClasses);
+          return judge.evaluate(x).loss + penaltyAt(x);
+        },
         measure(x: Float64Array) {
-          const { loss, accuracy } = judgeTrain(x);
-          return { loss: loss + penaltyAt(x), accuracy, testAccuracy: judgeTest(x).accuracy };
+          const { loss, accuracy } = judgeTrain.evaluate(x);
+          return { loss: loss + penaltyAt(x), accuracy, testAccuracy: judgeTest.evaluate(x).accuracy };
         },
       },
     );

@@ -1,9 +1,7 @@
 /** Sorted columns of a matrix with one row per worker, for aggregation rules that treat each coordinate separately. */
 import { rowsOf, writeMean } from '../../api/device/formulas.ts';
 import { isOnDevice } from '../../api/device/vectors.ts';
-import { addNumbers } from '../../base/vector/add-numbers.ts';
-import { memoryOfKernels } from '../../base/vector/load-kernels.ts';
-import { createWorkspace } from '../../base/vector/workspace.ts';
+import { tryColumnMeans, trySquaredDistances } from '../../base/vector/aggregation.ts';
 
 /** Length from which the built-in sort is faster than insertion sort. */
 const LONG = 48;
@@ -33,10 +31,6 @@ export function medianOf(sorted: Float64Array): number {
   return (sorted[(sorted.length - 1) >> 1] + sorted[sorted.length >> 1]) / 2;
 }
 
-/** Rows from this length on are summed with vector instructions, if their copy stays in the cache. */
-const [LEAST_FOR_KERNELS, MOST_FOR_KERNELS] = [256, 32_768];
-const workspace = createWorkspace({ rows: MOST_FOR_KERNELS, sum: MOST_FOR_KERNELS });
-
 /** The mean of each coordinate over `nRows` rows. */
 export function meanOfColumns(rows: Float64Array, nRows: number, out: Float64Array): void {
   const n = out.length;
@@ -44,16 +38,10 @@ export function meanOfColumns(rows: Float64Array, nRows: number, out: Float64Arr
     writeMean(out, rowsOf(rows, n).slice(0, nRows));
     return;
   }
+  if (tryColumnMeans(rows, nRows, out)) return;
   if (nRows === 1) {
     // A sum starts at 0, so that it is never -0.
     for (let i = 0; i < n; i++) out[i] = 0 + rows[i];
-    return;
-  }
-  if (n >= LEAST_FOR_KERNELS && rows.length <= MOST_FOR_KERNELS && memoryOfKernels().kernels) {
-    const arrays = workspace();
-    arrays.rows.set(rows);
-    addNumbers(arrays.rows, arrays.sum.fill(0, 0, n), n, nRows);
-    for (let i = 0; i < n; i++) out[i] = arrays.sum[i] / nRows;
     return;
   }
   out.fill(0);
@@ -78,4 +66,21 @@ export function squaresOfColumns(rows: Float64Array, out: Float64Array): void {
     for (let i = 0; i < n; i++) out[i] += rows[at + i] * rows[at + i];
   }
   for (let i = 0; i < n; i++) if (Number.isNaN(out[i])) out[i] = Number.POSITIVE_INFINITY;
+}
+
+/** Writes the squared distances between all pairs of rows to `squared` (nRows x nRows), except for its diagonal. */
+export function writeSquaredDistances(rows: Float64Array, nRows: number, squared: Float64Array): void {
+  if (trySquaredDistances(rows, nRows, squared)) return;
+  const n = rows.length / nRows;
+  for (let a = 0; a < nRows; a++) {
+    for (let b = 0; b < a; b++) {
+      let sum = 0;
+      for (let i = 0; i < n; i++) {
+        const difference = rows[a * n + i] - rows[b * n + i];
+        sum += difference * difference;
+      }
+      squared[a * nRows + b] = sum;
+      squared[b * nRows + a] = sum;
+    }
+  }
 }

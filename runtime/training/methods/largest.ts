@@ -1,4 +1,5 @@
 /** Finds the largest of many numbers in linear time and without allocation, for methods that keep a share of the coordinates. */
+import { tryTopMagnitudes } from '../../base/vector/top-magnitudes.ts';
 
 /**
  * The number of coordinates in a fraction of `dimension`, rounded down, but at least one. Rounding errors of the
@@ -24,6 +25,18 @@ export function topKIndices(sizes: Float64Array, scratch: Float64Array, places: 
   for (let i = 0; i < n; i++) {
     if (sizes[i] > smallest || (sizes[i] === smallest && left-- > 0)) places[found++] = i;
   }
+}
+
+/** The same for the absolute values of `values`. `sizes` is a second scratch array. */
+export function topKByMagnitude(
+  values: Float64Array,
+  sizes: Float64Array,
+  scratch: Float64Array,
+  places: Int32Array,
+): void {
+  if (tryTopMagnitudes(values, places)) return;
+  for (let i = 0; i < values.length; i++) sizes[i] = Math.abs(values[i]);
+  topKIndices(sizes, scratch, places);
 }
 
 /** The element that would be at index `place` in the sorted array. Reorders the array (C. A. R. Hoare, Find, 1961). */

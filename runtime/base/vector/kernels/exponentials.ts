@@ -3,7 +3,7 @@
 // @ts-nocheck: AssemblyScript has types and functions that TypeScript does not know.
 
 import { LISTS, PANEL } from '../reserved';
-import { held, madd, two } from './common';
+import { held, madd, splat, two } from './common';
 import { narrow } from './products';
 
 /** The steps of `plainExponential`. */
@@ -102,4 +102,43 @@ export function crossEntropyRows64(scores: usize, labels: usize, to: usize, nRow
 }
 export function crossEntropyRows32(scores: usize, labels: usize, to: usize, nRows: i32, n: i32, times: f64, over: f64): void {
   crossEntropyRows<f32>(scores, labels, to, nRows, n, times, over);
+}
+
+/**
+ * The steps of `crossEntropyPlainLosses` before the logarithm. Writes a pair for each row: the sum of the exponentials,
+ * and the shifted score of the label. The memory after the pairs is overwritten.
+ */
+function crossEntropyTerms<T>(scores: usize, labels: usize, pairs: usize, nRows: i32, n: i32): i32 {
+  const row = <usize>n * 8;
+  const shifted = pairs + 16 * nRows;
+  const end = shifted + <usize>nRows * row;
+  let nCorrect = 0;
+  subtractLargest<T>(scores, shifted, nRows, n);
+  store<f64>(end, 0);
+  for (let r = 0; r < nRows; r++, scores += n * sizeof<T>(), labels += sizeof<T>()) {
+    const label = <u32>load<T>(labels);
+    let largest = splat<T>(scores);
+    let best = i32x4.splat(0);
+    // Vector instructions select without branches.
+    for (let c = 1; c < n; c++) {
+      const score = splat<T>(scores + c * sizeof<T>());
+      best = v128.bitselect(i32x4.splat(c), best, v128.gt<T>(score, largest));
+      largest = v128.pmax<T>(largest, score);
+    }
+    nCorrect += <i32>(<u32>i32x4.extract_lane(best, 0) == label);
+    store<f64>(pairs + 16 * r, label < <u32>n ? load<f64>(shifted + <usize>r * row + 8 * label) : NaN, 8);
+  }
+  for (let p = shifted; p < end; p += PART) decays(p, min<usize>(PART, end - p));
+  for (let p = shifted; p < end; pairs += 16) {
+    let sum: f64 = 0;
+    for (const last = p + row; p < last; p += 8) sum += load<f64>(p);
+    store<f64>(pairs, sum);
+  }
+  return nCorrect;
+}
+export function crossEntropyTerms64(scores: usize, labels: usize, pairs: usize, nRows: i32, n: i32): i32 {
+  return crossEntropyTerms<f64>(scores, labels, pairs, nRows, n);
+}
+export function crossEntropyTerms32(scores: usize, labels: usize, pairs: usize, nRows: i32, n: i32): i32 {
+  return crossEntropyTerms<f32>(scores, labels, pairs, nRows, n);
 }

@@ -239,7 +239,12 @@ export function windows32(images: usize, rows: usize, count: i32, input: i32, ch
 /** to[k] = from[indices[k]], for rows of `n` numbers of 64 bits. */
 export function gatherRows(from: usize, n: i32, indices: usize, count: i32, to: usize, rowOfTo: i32): void {
   const row = <usize>n * 8;
-  for (let k = 0; k < count; k++, to += <usize>rowOfTo * 8) moveRun<f64>(from + <usize>load<u32>(indices + 4 * k) * row, to, row, false);
+  for (let k = 0; k < count; k++, to += <usize>rowOfTo * 8) {
+    const source = from + <usize>load<u32>(indices + 4 * k) * row;
+    // The native copy has wider instructions, but its call takes as long as a short row.
+    if (n >= 48) memory.copy(to, source, row);
+    else moveRun<f64>(source, to, row, false);
+  }
 }
 
 /** to[c] += from[r][c], row after row. */

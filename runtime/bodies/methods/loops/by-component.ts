@@ -1,6 +1,7 @@
 /** Computes a formula of vectors whose shapes are known only when it runs. */
 
 import { currentDevice } from '../../../api/device/device.ts';
+import { compileElementwise, type Elementwise, MIN_ELEMENTWISE_LENGTH } from '../../../base/vector/elementwise.ts';
 import { deviceLoop } from '../device/device-loop.ts';
 import { commonShape, createTensor, haveSameShape, repeatInto, reshape, type Tensor } from '../tensor.ts';
 import type { Formula } from './formula.ts';
@@ -11,6 +12,8 @@ export type ByComponent = (out: Tensor, operands: readonly Tensor[], numbers: Fl
 
 export function byComponent(formula: Formula): ByComponent {
   const loop = currentDevice() ? deviceLoop(formula) : loopOf(formula);
+  /** Compiled for the first long vector; `null` if there is none. */
+  let kernel: Elementwise | null | undefined = currentDevice() ? null : undefined;
   const arrays: Float64Array[] = [];
   const repeated: Tensor[] = [];
   return (out, operands, numbers) => {
@@ -23,6 +26,9 @@ export function byComponent(formula: Formula): ByComponent {
         arrays[k] = repeatInto(repeated[k], operand, shape);
       }
     }
-    loop(reshape(out, shape.rows, shape.columns), arrays, numbers);
+    const result = reshape(out, shape.rows, shape.columns);
+    const isLong = result.length >= MIN_ELEMENTWISE_LENGTH;
+    if (isLong && kernel === undefined) kernel = compileElementwise(formula) ?? null;
+    if (!isLong || !kernel?.(result, arrays, numbers)) loop(result, arrays, numbers);
   };
 }

@@ -2,6 +2,7 @@
 
 import type { Params } from '../../../api/descriptor.ts';
 import type { Finding } from '../../../api/issue.ts';
+import { writeSquaredDistances } from '../../../training/index.ts';
 import { neighborFlops } from './flops.ts';
 
 export const FAULTY_PARAM = {
@@ -49,19 +50,3 @@ export const scoreFlops = (nRows: number, faulty: number): number =>
 
 /** For `work`: a coordinate of a pair of rows takes a fifth of the time of one of a gradient. */
 export const krumWork = (nRows: number): number => nRows ** 2 / 10;
-
-/** Writes the squared distances between all pairs of rows to `squared` (nRows x nRows), except for its diagonal. */
-export function writeSquaredDistances(rows: Float64Array, nRows: number, squared: Float64Array): void {
-  const n = rows.length / nRows;
-  for (let a = 0; a < nRows; a++) {
-    for (let b = 0; b < a; b++) {
-      let sum = 0;
-      for (let i = 0; i < n; i++) {
-        const difference = rows[a * n + i] - rows[b * n + i];
-        sum += difference * difference;
-      }
-      squared[a * nRows + b] = sum;
-      squared[b * nRows + a] = sum;
-    }
-  }
-}

@@ -2,7 +2,14 @@
 import type { Dataset, Relabel } from '../../../api/oracles.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import type { Numbers, TrainedLayer } from '../../../api/trained-layer.ts';
-import { copyIn, copyOut, createWorkspace, crossEntropyRows, STAGING_LENGTH } from '../../../base/index.ts';
+import {
+  copyIn,
+  copyOut,
+  createWorkspace,
+  crossEntropyLosses,
+  crossEntropyRows,
+  STAGING_LENGTH,
+} from '../../../base/index.ts';
 import { crossEntropy } from '../../../training/index.ts';
 
 /**
@@ -30,6 +37,11 @@ export interface NetworkPasses {
   gradient(x: Float64Array, out: Float64Array, order: GradientOrder): void;
   /** The mean loss over the samples, with the dropout of training. */
   loss(x: Float64Array, order: GradientOrder): number;
+  /**
+   * Returns a function that writes the losses of up to `SMALL_BLOCK` training samples to `out`, at their indices. It is
+   * valid until another workspace is used.
+   */
+  sampleLossesAt(x: Float64Array): (indices: Int32Array, out: Float64Array) => void;
   /** Mean loss and accuracy over a data set; both are NaN without samples, and the accuracy for real labels. */
   judge(x: Float64Array, data: Dataset): { readonly loss: number; readonly accuracy: number };
 }
@@ -58,6 +70,7 @@ export function createNetworkPasses(
   const workspace: () => Readonly<Record<keyof typeof lengths, Numbers>> = createWorkspace(lengths, type as never);
   const scores = new Float64Array(width);
   const samples = new Int32Array(block);
+  const losses = new Float64Array(block * nLabels);
 
   /**
    * Returns the loss of the scores from index `at` on, and writes its derivatives, times `weight`, to
@@ -75,8 +88,9 @@ export function createNetworkPasses(
     for (let c = 0; c < width; c++) outputGradients[at + c] = weight * scores[c];
     return value;
   }
-  /** Of the training samples in the block. */
-  const labelOf = (k: number): number => train.labels[samples[Math.floor(k / nLabels)] * nLabels + (k % nLabels)];
+  /** Of the samples in the block. */
+  const labelOf = (k: number, data = train): number =>
+    data.labels[samples[Math.floor(k / nLabels)] * nLabels + (k % nLabels)];
   /** Writes the derivatives of the losses for so many labels of the block, times `weight`, to `outputGradients`. */
   function differentiate(nRows: number, weight: number, relabel: Relabel = (label) => label): void {
     if (nClasses === null || loss === 'squares') {
@@ -95,7 +109,38 @@ export function createNetworkPasses(
     }
     chain.forward({ count, weights, inputs, outputs, memory, random });
   }
+  /** Writes the loss of each label of the block to `losses`, and returns how many are predicted correctly. */
+  function evaluate(data: Dataset, count: number): number {
+    const { outputs, labels } = workspace();
+    const nRows = count * nLabels;
+    forward(data.features, count);
+    if (nClasses !== null && loss === 'crossEntropy') {
+      for (let k = 0; k < nRows; k++) labels[k] = labelOf(k, data);
+      return crossEntropyLosses({ scores: outputs, labels, nRows, n: width }, losses);
+    }
+    let nCorrect = 0;
+    for (let k = 0, at = 0; k < nRows; k++, at += width) {
+      let best = 0;
+      for (let c = 1; c < width; c++) if (outputs[at + c] > outputs[at + best]) best = c;
+      if (best === labelOf(k, data)) nCorrect++;
+      losses[k] = lossAt(at, labelOf(k, data), 1);
+    }
+    return nCorrect;
+  }
   return {
+    sampleLossesAt(x) {
+      const { weights, stage } = workspace();
+      copyIn(x, weights, stage);
+      return (indices, out) => {
+        samples.set(indices);
+        evaluate(train, indices.length);
+        for (let k = 0; k < indices.length; k++) {
+          let sum = 0;
+          for (let at = k * nLabels; at < (k + 1) * nLabels; at++) sum += losses[at];
+          out[indices[k]] = sum / nLabels;
+        }
+      };
+    },
     gradient(x, out, { count: total, draw, random, relabel, feedback }) {
       const { weights, gradient, inputs, outputs, outputGradients, memory, stage } = workspace();
       copyIn(x, weights, stage);
@@ -124,22 +169,17 @@ export function createNetworkPasses(
       }
       return sum / (total * nLabels);
     },
-    judge(x, { nSamples, features, labels }) {
+    judge(x, data) {
+      const { nSamples } = data;
       if (nSamples === 0) return { loss: Number.NaN, accuracy: Number.NaN };
-      const { weights, outputs, stage } = workspace();
+      const { weights, stage } = workspace();
       copyIn(x, weights, stage);
       let [sum, right] = [0, 0];
       for (let from = 0; from < nSamples; from += block) {
         const count = Math.min(block, nSamples - from);
         for (let k = 0; k < count; k++) samples[k] = from + k;
-        forward(features, count);
-        for (let k = 0, at = 0; k < count * nLabels; k++, at += width) {
-          let best = 0;
-          for (let c = 1; c < width; c++) if (outputs[at + c] > outputs[at + best]) best = c;
-          const label = labels[from * nLabels + k];
-          if (best === label) right++;
-          sum += lossAt(at, label, 1);
-        }
+        right += evaluate(data, count);
+        for (let k = 0; k < count * nLabels; k++) sum += losses[k];
       }
       const n = nSamples * nLabels;
       return { loss: sum / n, accuracy: nClasses === null ? Number.NaN : right / n };

@@ -5,10 +5,11 @@
  * Error feedback adds what compression omitted to the next vector (Stich, Cordonnier, Jaggi, NeurIPS 2018), or compresses the difference to what
  * the receivers know of a worker (EF21; Richtárik, Sokolov, Fatkhullin, NeurIPS 2021).
  */
-import { addScaled } from '../../../api/device/formulas.ts';
+
 import { newVector } from '../../../api/device/vectors.ts';
 import type { Messages, State } from '../../../api/method.ts';
 import type { Aggregator, Attack, Compressor } from '../../../api/team.ts';
+import { addMultiple } from '../../../base/vector/add-multiple.ts';
 import { prefixState } from '../gradient-method.ts';
 import { rowViews } from './plain-source.ts';
 
@@ -71,16 +72,16 @@ export function createMessages(parts: MessageParts, dimension: number, onAlone?:
     if (compressors[worker].compressAll) onAlone?.();
     if (errorFeedback && sendsChanges) {
       const known = memories[worker];
-      addScaled(vector, vector, -1, known);
+      addMultiple(vector, vector, -1, known);
       compressors[worker].compress(vector, sent);
-      addScaled(known, known, 1, sent);
+      addMultiple(known, known, 1, sent);
       vector.set(known);
       return;
     }
     if (errorFeedback) {
-      addScaled(vector, vector, feedbackDecay, memories[worker]);
+      addMultiple(vector, vector, feedbackDecay, memories[worker]);
       compressors[worker].compress(vector, sent);
-      addScaled(memories[worker], vector, -1, sent);
+      addMultiple(memories[worker], vector, -1, sent);
     } else compressors[worker].compress(vector, sent);
     vector.set(sent);
   }
@@ -91,9 +92,9 @@ export function createMessages(parts: MessageParts, dimension: number, onAlone?:
   }
   /** Each worker remembers the difference between its own vector and the common result. */
   function compressTogether(rows: Float64Array, out: Float64Array): void {
-    if (errorFeedback) addScaled(rows, rows, feedbackDecay, memory);
+    if (errorFeedback) addMultiple(rows, rows, feedbackDecay, memory);
     compressors[0].compressAll?.(rows, out);
-    for (const [worker, error] of memories.entries()) addScaled(error, viewsOf(rows)[worker], -1, out);
+    for (const [worker, error] of memories.entries()) addMultiple(error, viewsOf(rows)[worker], -1, out);
   }
   /** Moves the rows of these workers to the front, one after the other. */
   function firstOf(rows: Float64Array, workers: ArrayLike<number>): Float64Array {
