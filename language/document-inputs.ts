@@ -1,10 +1,9 @@
 /** The files that a document depends on: its imports, direct or not, and the data files that any of them names. */
 
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { type LangiumDocument, type LangiumDocuments, URI, UriUtils } from 'langium';
 import type { Catalog } from '../runtime/api/descriptor.ts';
 import type { RunInput } from '../runtime/api/run-input.ts';
+import { hashText } from '../runtime/base/text/hash-text.ts';
 import { modulesOfModel, pathsOfData } from './data-files.ts';
 import { fileTextsOf } from './file-texts.ts';
 import { perContent } from './queries/per-content.ts';
@@ -47,5 +46,4 @@ export function documentInputs(main: LangiumDocument, documents: LangiumDocument
 
 const hashes = perContent<string>('hash of a data file', 400);
 
-const hashOf = (text: string, catalog: Catalog): string =>
-  hashes(catalog, [text], () => bytesToHex(sha256(utf8ToBytes(text))));
+const hashOf = (text: string, catalog: Catalog): string => hashes(catalog, [text], () => hashText(text));

@@ -1,6 +1,5 @@
 /** The id of a run: a hash of what is computed, independent of names and positions in the file. */
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+
 import type { Body } from '../api/body.ts';
 import type { ParamValue } from '../api/descriptor.ts';
 import type { KindValue, Value } from '../api/expr.ts';
@@ -8,6 +7,7 @@ import type { PretrainSpec } from '../api/pretraining.ts';
 import type { AllReduceSpec, StepSpec, TrainSpec } from '../api/run.ts';
 import { isKindValue } from '../base/expr/evaluate.ts';
 import { withoutDetails } from '../base/files/large-files.ts';
+import { hashText } from '../base/text/hash-text.ts';
 
 /** A run without its id. */
 export type SpecContent =
@@ -20,7 +20,7 @@ export type Sha256 = (text: string) => string;
  * Hash of the canonical JSON of a run. Labels are omitted, so that renaming a topology does not change it. `hashOf` can
  * be a native implementation, which is several times faster than one in JavaScript.
  */
-export function contentId(content: SpecContent, hashOf: Sha256 = sha256Here): string {
+export function contentId(content: SpecContent, hashOf: Sha256 = hashText): string {
   const ofJobs = 'beside' in content && content.beside;
   const ofPart = (part: unknown): string => (isKind(part) ? kindContent(part) : canonicalJson(part));
   const ofAny = (part: unknown): string =>
@@ -29,10 +29,8 @@ export function contentId(content: SpecContent, hashOf: Sha256 = sha256Here): st
 }
 
 /** The id of a run together with its limit. A stopped run has it, so that it is never taken for the finished one. */
-export const limitedId = (id: string, limit: unknown, hashOf: Sha256 = sha256Here): string =>
+export const limitedId = (id: string, limit: unknown, hashOf: Sha256 = hashText): string =>
   hashOf(id + canonicalJson(limit));
-
-const sha256Here: Sha256 = (text) => bytesToHex(sha256(utf8ToBytes(text)));
 
 const isKind = (part: unknown): part is KindValue => typeof part === 'object' && part !== null && 'category' in part;
 
@@ -52,7 +50,7 @@ export function kindContent(value: KindValue): string {
 
 /** Kinds that files declare may have the same name and different bodies. */
 function bodyContent(body: Body): string {
-  const text = knownBodies.get(body) ?? sha256Here(canonicalJson(body));
+  const text = knownBodies.get(body) ?? hashText(canonicalJson(body));
   knownBodies.set(body, text);
   return text;
 }

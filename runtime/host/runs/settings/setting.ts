@@ -1,6 +1,5 @@
 /** The settings of a stored run: the values of its evaluated plan. Later versions must be able to read this format. */
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { hashText } from '../../../base/text/hash-text.ts';
 
 export type SettingValue = number | string;
 
@@ -71,4 +70,4 @@ export const lacksTrials = (settings: readonly RunSetting[]): boolean =>
 export const compareValues = (a: SettingValue, b: SettingValue): number =>
   typeof a === 'number' && typeof b === 'number' ? a - b : String(a) < String(b) ? -1 : 1;
 
-export const shortHash = (text: string): string => bytesToHex(sha256(utf8ToBytes(text))).slice(0, 12);
+export const shortHash = (text: string): string => hashText(text).slice(0, 12);
