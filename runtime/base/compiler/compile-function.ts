@@ -8,6 +8,7 @@ import { assignedNames } from './assigned-names.ts';
 import { type BodyRuntime, type Compiled, createSlots, slotOf } from './compile-expr.ts';
 import { compileStatements } from './compile-statements.ts';
 import { BodyError, type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
+import { type Invoke, withLastResult } from './last-call.ts';
 import { checkRoom, keptCopy } from './list-memory.ts';
 
 /** Its frame begins with the arguments. */
@@ -32,9 +33,7 @@ export function compileDeclaredCall(call: CallExpr, args: readonly Compiled[], r
   const { definition } = fn;
   // A recursion keeps the new lists of all its levels.
   const created = call.args.flatMap(({ op }, i) => (op === 'call' || op === 'comprehension' ? [i] : []));
-  return (frame) => {
-    const inner = fn.emptyFrame.slice();
-    for (let i = 0; i < args.length; i++) inner[i] = args[i](frame);
+  const invoke: Invoke = (inner) => {
     interpreter.onCall?.(definition.params, inner.slice(0, args.length));
     const { at, depth, held } = interpreter;
     if (depth > MAX_CALL_DEPTH && !call.definition) throw recursionError({ name, definition, at });
@@ -57,6 +56,12 @@ export function compileDeclaredCall(call: CallExpr, args: readonly Compiled[], r
       interpreter.isBreaking = false;
       interpreter.returned = undefined;
     }
+  };
+  const invokeIfNew = withLastResult(call, invoke, runtime);
+  return (frame) => {
+    const inner = fn.emptyFrame.slice();
+    for (let i = 0; i < args.length; i++) inner[i] = args[i](frame);
+    return invokeIfNew(inner);
   };
 }
 

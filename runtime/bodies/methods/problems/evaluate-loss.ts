@@ -10,17 +10,20 @@ import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { FUNCTIONS } from '../../../base/expr/functions.ts';
 import { applyListFunction, LIST_CALLS } from '../../../base/expr/list-functions.ts';
 import type { CallExpr } from '../../../base/expr/walk.ts';
+import type { ConstantSpan, ConstantSpans } from '../constant-spans.ts';
 import type { Block, Instruction, InstructionOf, Variable } from '../program.ts';
 import { variablesIn } from '../reads.ts';
 import { type Machine, passIn } from '../run/machine.ts';
-import { asTensor, copyInto, type Tensor, tensorOn } from '../tensor.ts';
+import { asTensor, type Tensor, tensorOn } from '../tensor.ts';
 import { itemOf } from '../words/folds.ts';
-import type { Call } from '../words/word.ts';
+import { type Call, isPure } from '../words/word.ts';
+import { lossOnlyFormulas } from './loss-only.ts';
 import { SampleMatrix } from './sample-matrix.ts';
-import { type Differentiable, differentiable, type Tape } from './tape.ts';
+import { type Backward, type Differentiable, dependsOnWeights, differentiable, gradientOf, Tape } from './tape.ts';
 
 /** Does not read the components of a sample matrix, which would build them. */
-const isTensor = (value: unknown): value is Tensor => typeof value === 'object' && value !== null && 'columns' in value;
+const isTensor = (value: unknown): value is Tensor =>
+  typeof value === 'object' && (value as Partial<Tensor> | null)?.columns !== undefined;
 
 const hasTensor = (value: unknown): boolean => isTensor(value) || (Array.isArray(value) && value.some(hasTensor));
 
@@ -33,163 +36,272 @@ export interface Evaluation {
   weights(state: Variable, initial: () => Tensor): Tensor;
 }
 
-interface CompiledExpr {
-  readonly reads: readonly Variable[];
-  /** Positions of `reads` in the frame. */
-  readonly slots: readonly number[];
-  readonly compute: (frame: unknown[]) => unknown;
-  /** One formula for each combination of tensors and numbers that `reads` have had. */
-  readonly formulas: { readonly areTensors: readonly boolean[]; readonly formula: Differentiable }[];
-}
+type Compute = (tape: Tape) => unknown;
+type Step = (evaluation: Evaluation) => void;
 
-/** Returns the function that runs instructions, and gives the value of `loss` after them. */
-export function createEvaluator(machine: Machine): (block: Block, evaluation: Evaluation) => unknown {
-  const { host, program, interpreter } = machine;
+/** Runs instructions, and returns the value of `loss` after them. */
+export type Evaluator = (evaluation: Evaluation) => unknown;
+
+/** Returns the function that compiles a block of the program. All blocks share the states of their calls. */
+export function createLossCompiler(machine: Machine): (block: Block, constants?: ConstantSpans) => Evaluator {
+  const { host, program, interpreter, slot } = machine;
   const [frame] = machine.frames;
-  const get = (variable: Variable): unknown => frame[machine.slot(variable)];
-  const put = (variable: Variable, value: unknown): void => {
-    frame[machine.slot(variable)] = value;
-  };
-  const compiled = new Map<Expr, CompiledExpr>();
-  const calls = new Map<Instruction, Map<string | number, Call>>();
-
-  function entryOf(expr: Expr): CompiledExpr {
-    const known = compiled.get(expr);
-    if (known) return known;
-    const reads = variablesIn(expr, program.variables);
-    const entry = { reads, slots: reads.map((one) => machine.slot(one)), compute: machine.compile(expr), formulas: [] };
-    compiled.set(expr, entry);
-    return entry;
-  }
+  const lossOnly = lossOnlyFormulas(program);
+  const calls = new Map<Instruction, Step>();
 
   /** For conditions, indices and ranges, which have no derivative. */
-  function plainValue(expr: Expr): unknown {
-    if (expr.op === 'literal') return expr.value;
-    const { reads, compute } = entryOf(expr);
-    if (!reads.some((one) => one.form === 'plain' && isTensor(get(one)))) return compute(frame);
-    return compute(frame.map((value) => (!(value instanceof SampleMatrix) && isTensor(value) ? value.data[0] : value)));
+  function compilePlain(expr: Expr): () => unknown {
+    if (expr.op === 'literal') return () => expr.value;
+    const compute = machine.compile(expr);
+    const slots = variablesIn(expr, program.variables)
+      .filter(({ form }) => form === 'plain')
+      .map(slot);
+    const asNumber = (value: unknown): unknown =>
+      !(value instanceof SampleMatrix) && isTensor(value) ? value.data[0] : value;
+    return () => compute(slots.some((at) => isTensor(frame[at])) ? frame.map(asNumber) : frame);
   }
 
-  const holdsTensor = (slot: number): boolean => hasTensor(frame[slot]);
-
-  function formulaOf(expr: Expr, { reads, slots, formulas }: CompiledExpr): Differentiable {
-    for (const { areTensors, formula } of formulas) {
-      if (slots.every((slot, k) => holdsTensor(slot) === areTensors[k])) return formula;
+  function compileValue(expr: Expr): Compute {
+    if (expr.op === 'list') {
+      const items = expr.items.map(compileValue);
+      return (tape) => items.map((item) => item(tape));
     }
-    const areTensors = slots.map(holdsTensor);
-    const formula = differentiable(expr, (name) => reads.some((one, k) => areTensors[k] && one.name === name));
-    formulas.push({ areTensors, formula });
-    return formula;
-  }
-
-  function evaluated(expr: Expr, tape: Tape): unknown {
-    if (expr.op === 'list') return expr.items.map((item) => evaluated(item, tape));
-    if (expr.op === 'index')
-      return expr.indices.reduce(
-        (list, at) => itemOf(list as [], Number(plainValue(at))),
-        evaluated(expr.target, tape),
-      );
-    if (expr.op === 'literal') return expr.value;
-    const entry = entryOf(expr);
-    if (expr.op === 'name' || !entry.slots.some(holdsTensor)) return entry.compute(frame);
-    if (expr.op === 'call' && expr.fn === 'length') return plainValue(expr);
-    if (expr.op === 'call' && expr.fn === 'sum') return sumOf(evaluated(expr.args[0], tape) as unknown[], tape);
-    if (expr.op === 'call' && !FUNCTIONS.some(({ name }) => name === expr.fn)) return evaluatedCall(expr, tape);
-    const formula = formulaOf(expr, entry);
-    return formula.apply(
-      formula.vectors.map((part) => asTensor(evaluated(part, tape))),
-      formula.numbers.map((part) => Number(plainValue(part))),
-      tape,
-    );
-  }
-
-  /** A call that is not differentiated by a formula, with arguments that depend on the weights. */
-  function evaluatedCall(call: CallExpr, tape: Tape): unknown {
-    const args = call.args.map((arg) => evaluated(arg, tape));
-    const ofLists = LIST_CALLS.get(call.fn);
-    if (ofLists?.items === 'any') return applyListFunction(ofLists, args);
-    const isOnTape = (value: unknown): boolean => (Array.isArray(value) ? value.some(isOnTape) : tape.has(value));
-    if (ofLists?.gives === 'number' || !args.some(isOnTape)) return plainValue(call);
-    throw new EvaluationError(
-      `\`${writtenName(call.fn)}\` has no derivative here; use the functions of vectors, or a \`fn\` without recursion, \`while\` and \`break\``,
-    );
-  }
-
-  function callValue(instruction: InstructionOf<'call'>, { worker, tape }: Evaluation): unknown {
-    const { word } = instruction;
-    const given = instruction.args.map(get);
-    if (word.joinsItems) return JOINS[word.joinsItems](given[0] as unknown[], tape);
-    if (word.selectsItem && given.length === 2) return itemOf(given[0] as Tensor[], asTensor(given[1]).data[0]);
-    const product =
-      word.acceleratorWork === 'matmul' && given[0] instanceof SampleMatrix && given[0].times(given[1] as Tensor, tape);
-    if (product) return product;
-    const args = given.map((arg, k) => (instruction.args[k].form === 'plain' && isTensor(arg) ? arg.data[0] : arg));
-    const key = word.keepsState ? `${worker} ${machine.pass}` : worker;
-    const known = calls.get(instruction) ?? new Map<string | number, Call>();
-    const call = known.get(key) ?? (word.start?.({ host, worker, isOwn: true }) as Call);
-    if (!known.has(key)) calls.set(instruction, known.set(key, call));
-    const result = call(...(args as never[]));
-    const depends = (word.replacesElement ? given : args).some(tape.has) && !word.isConstant;
-    if (result instanceof SampleMatrix || (!depends && !isTensor(result))) return result;
-    const out = tape.allocate(isTensor(result) ? result : SCALAR);
-    if (isTensor(result)) copyInto(out, result);
-    else out.data[0] = Number(result);
-    if (!depends) return out;
-    if (!word.back) throw new EvaluationError(`\`${word.shown ?? word.name}\` has no derivative`);
-    tape.record(out, (by) => word.back?.(by, args as never, given.map(tape.gradientOf), out));
-    return out;
-  }
-
-  function run(block: Block, evaluation: Evaluation): void {
-    const { tape } = evaluation;
-    for (const one of block) {
-      interpreter.at = one.at;
-      spend(interpreter);
-      if (one.do === 'set') {
-        const value = evaluated(one.value, tape);
-        const fills = one.target.form === 'vector' && entryOf(one.value).reads.every(({ form }) => form !== 'vector');
-        put(
-          one.target,
-          fills && !one.declares ? repeated(value, get(one.target) as Tensor, tape) : fills ? asTensor(value) : value,
-        );
-      } else if (one.do === 'call') put(one.target, callValue(one, evaluation));
-      else if (one.do === 'append') {
-        // A list is only read when it is complete, so it can grow in place.
-        if (one.value) (get(one.target) as unknown[]).push(get(one.value));
-        else put(one.target, []);
-      } else if (one.do === 'setItem') {
-        put(one.target, withItem(get(one.target), one.indices.map(plainValue) as number[], get(one.value)));
-      } else if (one.do === 'if') run(plainValue(one.condition) ? one.whenTrue : one.whenFalse, evaluation);
-      else if (one.do === 'for') {
-        const { pass } = machine;
-        const list = one.values.op === 'span' ? plainValue(one.values) : evaluated(one.values, tape);
-        for (const [index, item] of (list as unknown[]).entries()) {
-          machine.pass = passIn(pass, index);
-          put(one.target, item);
-          run(one.body, evaluation);
-        }
-        machine.pass = pass;
-      } else if (one.do === 'once') {
-        const initial = (): Tensor => {
-          run(one.body, evaluation);
-          return get(one.target) as Tensor;
-        };
-        put(one.target, evaluation.weights(one.target, initial));
-      } else if (one.do === 'mark') machine.watcher?.reach(one, [0]);
-      else if (one.do === 'require' && !plainValue(one.condition)) {
-        throw new BodyError('body/require', one.at, one.message);
+    if (expr.op === 'index') {
+      const target = compileValue(expr.target);
+      const indices = expr.indices.map(compilePlain);
+      return (tape) => indices.reduce((list, index) => itemOf(list as [], Number(index())), target(tape));
+    }
+    const reads = variablesIn(expr, program.variables);
+    const slots = reads.map(slot);
+    if (expr.op === 'name' && slots.length > 0) return () => frame[slots[0]];
+    /** One for each combination of tensors and numbers that `reads` have had. */
+    const variants: { readonly areTensors: readonly boolean[]; readonly compute: Compute }[] = [];
+    return (tape) => {
+      for (const { areTensors, compute } of variants) {
+        let k = 0;
+        while (k < slots.length && hasTensor(frame[slots[k]]) === areTensors[k]) k++;
+        if (k === slots.length) return compute(tape);
       }
+      const areTensors = slots.map((at) => hasTensor(frame[at]));
+      const compute = compileVariant(
+        expr,
+        reads.filter((_, k) => areTensors[k]),
+      );
+      variants.push({ areTensors, compute });
+      return compute(tape);
+    };
+  }
+
+  function compileVariant(expr: Expr, tensors: readonly Variable[]): Compute {
+    if (tensors.length === 0 || (expr.op === 'call' && expr.fn === 'length')) return compilePlain(expr);
+    if (expr.op === 'call' && (expr.fn === 'sum' || !FUNCTIONS.some(({ name }) => name === expr.fn)))
+      return compileFunctionCall(expr);
+    const formula = differentiable(expr, (name) => tensors.some((one) => one.name === name), lossOnly.has(expr));
+    const vectors = formula.vectors.map(compileValue);
+    const numbers = formula.numbers.map(compilePlain);
+    const computeNumbers = (): number[] => numbers.map((compute) => Number(compute()));
+    const literals = formula.numbers.every(({ op }) => op === 'literal') ? computeNumbers() : undefined;
+    return (tape) => {
+      const operands = new Array<Tensor>(vectors.length);
+      for (let k = 0; k < vectors.length; k++) operands[k] = asTensor(vectors[k](tape));
+      return formula.apply(operands, literals ?? computeNumbers(), tape);
+    };
+  }
+
+  /** A call that is not differentiated by a formula, with tensors in its arguments. */
+  function compileFunctionCall(call: CallExpr): Compute {
+    const computes = call.args.map(compileValue);
+    if (call.fn === 'sum') return (tape) => sumOf(computes[0](tape) as unknown[], tape);
+    const plain = compilePlain(call);
+    const ofLists = LIST_CALLS.get(call.fn);
+    const isOnTape = (value: unknown): boolean =>
+      Array.isArray(value) ? value.some(isOnTape) : dependsOnWeights(value);
+    return (tape) => {
+      const args = computes.map((compute) => compute(tape));
+      if (ofLists?.items === 'any') return applyListFunction(ofLists, args);
+      if (ofLists?.gives === 'number' || !args.some(isOnTape)) return plain();
+      throw new EvaluationError(
+        `\`${writtenName(call.fn)}\` has no derivative here; use the functions of vectors, or a \`fn\` without recursion, \`while\` and \`break\``,
+      );
+    };
+  }
+
+  function compileWordCall({ word, args }: InstructionOf<'call'>): (evaluation: Evaluation) => unknown {
+    const { joinsItems, keepsState, isConstant, replacesElement, back } = word;
+    const slots = args.map(slot);
+    const [first, second] = slots;
+    if (joinsItems) return ({ tape }) => JOINS[joinsItems](frame[first] as unknown[], tape);
+    if (word.selectsItem && args.length === 2)
+      return () => itemOf(frame[first] as Tensor[], asTensor(frame[second]).data[0]);
+    const arePlain = args.map(({ form }) => form === 'plain');
+    const isScalar = (value: unknown, k: number): value is Tensor => arePlain[k] && isTensor(value);
+    const unwrapped = (given: readonly unknown[]): readonly unknown[] =>
+      given.some(isScalar) ? given.map((value, k) => (isScalar(value, k) ? value.data[0] : value)) : given;
+    const backward: Backward = (result, by, given) => {
+      const into = new Array<Float64Array | undefined>(given.length);
+      for (let k = 0; k < given.length; k++) into[k] = gradientOf(given[k])?.data;
+      back?.(by.data, unwrapped(given) as never, into, result);
+    };
+    const started = new Map<string | number, Call>();
+    // Results are copied to the tape, so that the workers can share the storage of a pure word.
+    const isShared = isPure(word) && !word.calls;
+    const general = ({ worker, tape }: Evaluation): unknown => {
+      const given = new Array<unknown>(slots.length);
+      for (let k = 0; k < slots.length; k++) given[k] = frame[slots[k]];
+      const values = unwrapped(given);
+      const key = isShared ? 0 : keepsState ? `${worker} ${machine.pass}` : worker;
+      let call = started.get(key);
+      if (!call) {
+        call = word.start?.({ host, worker, isOwn: true }) as Call;
+        started.set(key, call);
+      }
+      const result = call(...(values as never[]));
+      const depends = !isConstant && (replacesElement ? given : values).some(dependsOnWeights);
+      if (result instanceof SampleMatrix || (!depends && !isTensor(result))) return result;
+      const out = tape.allocate(isTensor(result) ? result : SCALAR);
+      if (isTensor(result)) out.data.set(result.data);
+      else out.data[0] = Number(result);
+      if (!depends) return out;
+      if (!back) throw new EvaluationError(`\`${word.shown ?? word.name}\` has no derivative`);
+      tape.record(out, backward, given);
+      return out;
+    };
+    if (word.acceleratorWork !== 'matmul') return general;
+    return (evaluation) => {
+      const left = frame[first];
+      return (
+        (left instanceof SampleMatrix && left.times(frame[second] as Tensor, evaluation.tape)) || general(evaluation)
+      );
+    };
+  }
+
+  function assigning(target: Variable, compute: (evaluation: Evaluation) => unknown): Step {
+    const at = slot(target);
+    return (evaluation) => {
+      frame[at] = compute(evaluation);
+    };
+  }
+
+  function compileSet({ target, value, declares }: InstructionOf<'set'>): Step {
+    const at = slot(target);
+    const compute = compileValue(value);
+    const fills =
+      target.form === 'vector' && variablesIn(value, program.variables).every(({ form }) => form !== 'vector');
+    return ({ tape }) => {
+      const result = compute(tape);
+      if (!fills) frame[at] = result;
+      else frame[at] = declares ? asTensor(result) : repeated(result, frame[at] as Tensor, tape);
+    };
+  }
+
+  function compileLoop({ target, values }: InstructionOf<'for'>, body: Step): Step {
+    const at = slot(target);
+    const listOf = values.op === 'span' ? compilePlain(values) : compileValue(values);
+    return (evaluation) => {
+      const { pass } = machine;
+      for (const [index, item] of (listOf(evaluation.tape) as unknown[]).entries()) {
+        machine.pass = passIn(pass, index);
+        frame[at] = item;
+        body(evaluation);
+      }
+      machine.pass = pass;
+    };
+  }
+
+  function compileInstruction(one: Instruction, constants?: ConstantSpans): Step {
+    const get = (variable: Variable): unknown => frame[slot(variable)];
+    switch (one.do) {
+      case 'set':
+        return compileSet(one);
+      case 'call': {
+        const step = calls.get(one) ?? assigning(one.target, compileWordCall(one));
+        calls.set(one, step);
+        return step;
+      }
+      case 'append': {
+        const { target, value } = one;
+        // A list is only read when it is complete, so it can grow in place.
+        return value ? () => (get(target) as unknown[]).push(get(value)) : assigning(target, () => []);
+      }
+      case 'setItem': {
+        const indices = one.indices.map(compilePlain);
+        const computeIndices = (): number[] => indices.map((index) => index() as number);
+        return assigning(one.target, () => withItem(get(one.target), computeIndices(), get(one.value)));
+      }
+      case 'if': {
+        const holds = compilePlain(one.condition);
+        const whenTrue = compileBlock(one.whenTrue, constants);
+        const whenFalse = compileBlock(one.whenFalse, constants);
+        return (evaluation) => (holds() ? whenTrue : whenFalse)(evaluation);
+      }
+      case 'for':
+        return compileLoop(one, compileBlock(one.body, constants));
+      case 'once': {
+        const body = compileBlock(one.body);
+        return assigning(one.target, (evaluation) =>
+          evaluation.weights(one.target, () => {
+            body(evaluation);
+            return get(one.target) as Tensor;
+          }),
+        );
+      }
+      case 'require': {
+        const holds = compilePlain(one.condition);
+        return () => {
+          if (!holds()) throw new BodyError('body/require', one.at, one.message);
+        };
+      }
+      case 'mark':
+        return () => machine.watcher?.reach(one, [0]);
+      case 'each':
+        // The checker refuses it in problems.
+        return () => {};
     }
   }
 
-  const loss = program.inputs.get('loss') as Variable;
-  return (block, evaluation) => {
-    interpreter.left = MOST_STATEMENTS;
-    interpreter.held = 0;
-    machine.pass = 0;
-    put(loss, 0);
-    run(block, evaluation);
-    return get(loss);
+  /** The span gets its own tape, so that its tensors stay valid. */
+  function compileConstant({ instructions, written }: ConstantSpan): Step {
+    const run = compileBlock(instructions);
+    const slots = written.map(slot);
+    let values: readonly unknown[] | undefined;
+    return (evaluation) => {
+      if (!values) run({ ...evaluation, tape: new Tape() });
+      values ??= slots.map((at) => frame[at]);
+      for (let k = 0; k < slots.length; k++) frame[slots[k]] = values[k];
+    };
+  }
+
+  function compileBlock(block: Block, constants?: ConstantSpans): Step {
+    const steps: Step[] = [];
+    const places: number[] = [];
+    for (let k = 0; k < block.length; ) {
+      const span = constants?.get(block[k]);
+      interpreter.at = block[k].at;
+      steps.push(span ? compileConstant(span) : compileInstruction(block[k], constants));
+      places.push(block[k].at);
+      k += span?.instructions.length ?? 1;
+    }
+    return (evaluation) => {
+      for (let k = 0; k < steps.length; k++) {
+        interpreter.at = places[k];
+        spend(interpreter);
+        steps[k](evaluation);
+      }
+    };
+  }
+
+  const loss = slot(program.inputs.get('loss') as Variable);
+  return (block, constants) => {
+    let run: Step | undefined;
+    return (evaluation) => {
+      run ??= compileBlock(block, constants);
+      interpreter.left = MOST_STATEMENTS;
+      interpreter.held = 0;
+      machine.pass = 0;
+      frame[loss] = 0;
+      run(evaluation);
+      return frame[loss];
+    };
   };
 }
 
@@ -212,15 +324,17 @@ const sumOf = (items: readonly unknown[], tape: Tape): unknown =>
 const repeated = (value: unknown, { data, rows, columns }: Tensor, tape: Tape): Tensor =>
   added(tensorOn(new Float64Array(data.length), rows, columns), value, tape);
 
+const backwardOfItems: Backward = (_, by, items) => {
+  for (const [i, item] of items.entries()) {
+    const into = gradientOf(item);
+    if (into) into.data[0] += by.data[i];
+  }
+};
+
 function vectorOf(items: readonly unknown[], tape: Tape): Tensor {
-  const out = tensorOn(Float64Array.from(items, (item) => asTensor(item).data[0]));
-  if (!items.some(tape.has)) return out;
-  tape.record(out, (by) => {
-    for (const [i, item] of items.entries()) {
-      const into = tape.gradientOf(item);
-      if (into) into[0] += by[i];
-    }
-  });
+  const out = tape.allocate({ rows: items.length, columns: 1 });
+  for (const [i, item] of items.entries()) out.data[i] = asTensor(item).data[0];
+  if (items.some(dependsOnWeights)) tape.record(out, backwardOfItems, items);
   return out;
 }
 

@@ -3,7 +3,12 @@ import type { SelectedSamples } from '../../../api/problem.ts';
 import { featureMatrix } from '../../../training/methods/data/feature-matrix.ts';
 import { subsetOf } from '../../../training/methods/data/split-samples.ts';
 import type { Tensor } from '../tensor.ts';
-import type { Tape } from './tape.ts';
+import { type Backward, dependsOnWeights, gradientOf, type Tape } from './tape.ts';
+
+const backwardOfProduct: Backward = (_, by, operands) => {
+  const { data, rows } = (operands[0] as SampleMatrix).batch;
+  featureMatrix(data).addRows(rows, rows.length, by.data, (gradientOf(operands[1]) as Tensor).data);
+};
 
 export class SampleMatrix implements Tensor {
   readonly batch: SelectedSamples;
@@ -34,8 +39,7 @@ export class SampleMatrix implements Tensor {
     const matrix = featureMatrix(data);
     const out = tape.allocate({ rows: rows.length, columns: 1 });
     matrix.multiply(rows, rows.length, factor.data, 0, out.data);
-    const gradient = tape.gradientOf(factor);
-    if (gradient) tape.record(out, (by) => matrix.addRows(rows, rows.length, by, gradient));
+    if (dependsOnWeights(factor)) tape.record(out, backwardOfProduct, [this, factor]);
     return out;
   }
 }

@@ -1,62 +1,115 @@
 /** Records how values follow from the weights of a problem, and carries the gradient of the loss back through them. */
 import type { Expr } from '../../../api/expr.ts';
-import { byComponent } from '../loops/by-component.ts';
+import { type ByComponent, byComponent } from '../loops/by-component.ts';
 import { applied, type Formula, type Split, splitFormula } from '../loops/formula.ts';
 import { commonShape, createTensor, reshape, type Shape, stridesOf, type Tensor, tensorOn } from '../tensor.ts';
 import { CONSTANTS, derivativeOf } from './derivatives.ts';
 
-/** Components of a tensor from the pool. Larger ones are checked against the limit of all tensors. */
-const MAX_POOLED = 2 ** 20;
+/** Adds the gradient by `result` to the gradients by its operands. */
+export type Backward = (result: Tensor, by: Tensor, operands: readonly unknown[], numbers: readonly number[]) => void;
 
-export interface Tape {
-  /** Formulas that are only differentiated. Their values are left at 0. */
-  readonly skipped: ReadonlySet<Expr> | undefined;
-  /** Whether a value depends on the weights. */
-  has(value: unknown): boolean;
-  /** The array to which the gradient by a value is added; `undefined` if it does not depend on the weights. */
-  gradientOf(value: unknown): Float64Array | undefined;
-  /** `back` adds the gradient by the value to those by its operands. Weights have none. */
-  record(value: Tensor, back?: (by: Float64Array) => void, gradient?: Float64Array): void;
-  /** A tensor with arbitrary components. It is valid until another tape uses the same pool. */
-  allocate(shape: Shape): Tensor;
-  /** Carries the gradient of `loss` back to the weights. */
-  rewind(loss: unknown): void;
+/** A value of a tape. The next evaluation usually requests the same shapes in the same order, and reuses it. */
+interface Node extends Tensor {
+  /** Present if the value depends on the weights. */
+  gradient: Tensor | undefined;
+  readonly gradientStorage: Tensor;
+  backward: Backward | undefined;
+  operands: readonly unknown[];
+  numbers: readonly number[];
 }
 
-/** Arrays in the order in which a tape has requested them. The next tape usually requests the same lengths. */
-export type ArrayPool = Float64Array[];
+const NONE: readonly never[] = [];
+const EMPTY = new Float64Array(0);
 
-export function createTape(pool: ArrayPool = [], skipped?: ReadonlySet<Expr>): Tape {
-  let nUsed = 0;
-  function take(length: number): Float64Array {
-    const index = nUsed++;
-    const old: Float64Array | undefined = pool[index];
-    if (old?.length === length) return old;
-    pool[index] =
-      old && old.buffer.byteLength >= 8 * length ? new Float64Array(old.buffer, 0, length) : new Float64Array(length);
-    return pool[index];
+const createNode = (): Node => ({
+  data: EMPTY,
+  rows: 0,
+  columns: 0,
+  isFixed: true,
+  sentAs: undefined,
+  spare: undefined,
+  gradient: undefined,
+  gradientStorage: tensorOn(EMPTY),
+  backward: undefined,
+  operands: NONE,
+  numbers: NONE,
+});
+
+/** The tensor to which the gradient by a value is added; `undefined` if it does not depend on the weights. */
+export const gradientOf = (value: unknown): Tensor | undefined =>
+  typeof value === 'object' ? (value as Partial<Node>).gradient : undefined;
+
+export const dependsOnWeights = (value: unknown): boolean => gradientOf(value) !== undefined;
+
+function resize(tensor: Tensor, { rows, columns }: Shape): void {
+  if (tensor.rows === rows && tensor.columns === columns) return;
+  const length = rows * columns;
+  const { buffer } = tensor.data;
+  const fits = buffer.byteLength >= 8 * length;
+  tensor.data = fits ? new Float64Array(buffer, 0, length) : reshape(createTensor(), rows, columns);
+  tensor.rows = rows;
+  tensor.columns = columns;
+}
+
+export class Tape {
+  /** Whether formulas that only the loss needs are left at 0, and only differentiated. */
+  skipsLoss = false;
+  private readonly nodes: Node[] = [];
+  private readonly weights: Node[] = [];
+  private nUsed = 0;
+
+  /** Begins an evaluation. The tensors of the previous one become invalid. */
+  restart(skipsLoss: boolean): void {
+    this.skipsLoss = skipsLoss;
+    this.nUsed = 0;
   }
-  const gradients = new Map<unknown, Float64Array>();
-  const steps: (() => void)[] = [];
-  return {
-    skipped,
-    has: (value) => gradients.has(value),
-    gradientOf: (value) => gradients.get(value),
-    record(value, back, gradient = take(value.data.length).fill(0)) {
-      gradients.set(value, gradient);
-      if (back) steps.push(() => back(gradient));
-    },
-    allocate({ rows, columns }) {
-      if (rows * columns <= MAX_POOLED) return tensorOn(take(rows * columns), rows, columns);
-      const tensor = createTensor();
-      reshape(tensor, rows, columns);
-      return tensor;
-    },
-    rewind(loss) {
-      gradients.get(loss)?.fill(1);
-      for (const step of steps.reverse()) step();
-    },
-  };
+
+  /** The state with this index, on arrays of the caller. */
+  weightsOn(index: number, { rows, columns }: Shape, data: Float64Array, gradient: Float64Array): Tensor {
+    this.weights[index] ??= createNode();
+    const node = this.weights[index];
+    node.data = data;
+    node.rows = rows;
+    node.columns = columns;
+    node.gradient = tensorOn(gradient, rows, columns);
+    return node;
+  }
+
+  /** A tensor with arbitrary components. */
+  allocate(shape: Shape): Tensor {
+    if (this.nUsed === this.nodes.length) this.nodes.push(createNode());
+    const node = this.nodes[this.nUsed++];
+    resize(node, shape);
+    node.gradient = undefined;
+    node.operands = NONE;
+    return node;
+  }
+
+  /** Makes a tensor from `allocate` depend on the weights. */
+  record(result: Tensor, backward: Backward, operands: readonly unknown[], numbers: readonly number[] = NONE): void {
+    const node = result as Node;
+    resize(node.gradientStorage, node);
+    setToZero(node.gradientStorage.data);
+    node.gradient = node.gradientStorage;
+    node.backward = backward;
+    node.operands = operands;
+    node.numbers = numbers;
+  }
+
+  /** Carries the gradient of `loss` back to the weights. */
+  rewind(loss: unknown): void {
+    gradientOf(loss)?.data.fill(1);
+    for (let k = this.nUsed - 1; k >= 0; k--) {
+      const node = this.nodes[k];
+      if (node.gradient) node.backward?.(node, node.gradient, node.operands, node.numbers);
+    }
+  }
+}
+
+/** `fill` leaves compiled code, which is slow for the many scalars of a loss. */
+function setToZero(values: Float64Array): void {
+  if (values.length === 1) values[0] = 0;
+  else values.fill(0);
 }
 
 export interface Differentiable extends Omit<Split, 'formula'> {
@@ -64,49 +117,62 @@ export interface Differentiable extends Omit<Split, 'formula'> {
   apply(operands: readonly Tensor[], numbers: readonly number[], tape: Tape): Tensor;
 }
 
-export function differentiable(expr: Expr, isVector: (name: string) => boolean): Differentiable {
+/** `isLossOnly`: whether no derivative reads the result. */
+export function differentiable(expr: Expr, isVector: (name: string) => boolean, isLossOnly = false): Differentiable {
   const { formula, vectors, numbers } = splitFormula(expr, isVector);
   const forward = byComponent(formula);
-  const by = { vector: vectors.length };
-  const loopsWith = (value: Formula) =>
-    vectors.map((_, k) => {
-      const derivative = derivativeOf(formula, k, numbers.length, value);
-      if (!derivative) return undefined;
-      const product = applied('chainRule', by, derivative);
-      return { write: byComponent(product), add: byComponent(applied('+', { vector: vectors.length + 2 }, product)) };
-    });
-  // The derivatives of `tanh` and `exp` read the result, unless it was skipped.
-  const [recomputing, reading] = [formula, { vector: vectors.length + 1 }].map(loopsWith);
+  const n = vectors.length;
   const term = createTensor();
   const all = Float64Array.of(...numbers.map(() => 0), ...CONSTANTS);
   const withConstants = (given: readonly number[]): Float64Array => {
     for (let k = 0; k < given.length; k++) all[k] = given[k];
     return all;
   };
+
+  /** `value` stands for the result in the derivatives. */
+  function backwardWith(value: Formula): Backward {
+    const products = vectors.map((_, k) => {
+      const derivative = derivativeOf(formula, k, numbers.length, value);
+      return derivative && applied('chainRule', { vector: n }, derivative);
+    });
+    const writing: ByComponent[] = [];
+    const adding: ByComponent[] = [];
+    /** The operands, the gradient by the result, the result, and the sum. */
+    const inputs: Tensor[] = [];
+    return (result, by, operands, given) => {
+      for (let k = 0; k < n; k++) inputs[k] = operands[k] as Tensor;
+      inputs[n] = by;
+      inputs[n + 1] = result;
+      withConstants(given);
+      for (let k = 0; k < n; k++) {
+        const into = gradientOf(operands[k]);
+        const product = products[k];
+        if (!into || !product) continue;
+        if (into.data.length === by.data.length) {
+          inputs[n + 2] = into;
+          adding[k] ??= byComponent(applied('+', { vector: n + 2 }, product));
+          adding[k](into, inputs, all);
+        } else {
+          inputs[n + 2] = by;
+          writing[k] ??= byComponent(product);
+          writing[k](term, inputs, all);
+          addRepeated(into.data, into, term);
+        }
+      }
+    };
+  }
+  // The derivatives of `tanh` and `exp` read the result, unless it was skipped.
+  const reading = backwardWith({ vector: n + 1 });
+  const recomputing = isLossOnly ? backwardWith(formula) : reading;
   return {
     vectors,
     numbers,
     apply(operands, given, tape) {
       const out = tape.allocate(commonShape(operands));
-      const isSkipped = tape.skipped?.has(expr);
-      if (isSkipped) out.data.fill(0);
+      const isSkipped = isLossOnly && tape.skipsLoss;
+      if (isSkipped) setToZero(out.data);
       else forward(out, operands, withConstants(given));
-      if (!operands.some(tape.has)) return out;
-      tape.record(out, (gradient) => {
-        const byResult = tensorOn(gradient, out.rows, out.columns);
-        for (let k = 0; k < operands.length; k++) {
-          const into = tape.gradientOf(operands[k]);
-          const loops = (isSkipped ? recomputing : reading)[k];
-          if (!into || !loops) continue;
-          if (into.length === gradient.length) {
-            const sum = tensorOn(into, out.rows, out.columns);
-            loops.add(sum, [...operands, byResult, out, sum], withConstants(given));
-          } else {
-            loops.write(term, [...operands, byResult, out], withConstants(given));
-            addRepeated(into, operands[k], term);
-          }
-        }
-      });
+      if (operands.some(dependsOnWeights)) tape.record(out, isSkipped ? recomputing : reading, operands, given);
       return out;
     },
   };

@@ -16,12 +16,12 @@ import { compileEach } from './compile-each.ts';
 import { compileGatheredCall, forEachMember } from './compile-gathered.ts';
 import { compileAppend, compileSet, compileSetElement, compileSetItem } from './compile-set.ts';
 import { type Execute, type Machine, noMembers, passIn } from './machine.ts';
+import { runOnce } from './run-once.ts';
 
 type Write = (frame: Frame, worker: number) => void;
 
 /** `own`: the instructions that differ between workers. */
 export function compileBlock(block: Block, machine: Machine, own: ReadonlySet<Instruction>): Execute {
-  const { interpreter } = machine;
   const elementWrites = elementWritesIn(block);
   const compile = (instruction: Instruction): Execute => {
     const call = elementWrites.get(instruction);
@@ -34,6 +34,19 @@ export function compileBlock(block: Block, machine: Machine, own: ReadonlySet<In
     return machine.tracker?.instruction(instruction, run) ?? run;
   });
   const runs = currentDevice() ? releasingTemporaries(block, compiled, machine) : compiled;
+  const units: Execute[] = [];
+  const firsts: Instruction[] = [];
+  for (let k = 0; k < block.length; ) {
+    const span = machine.constants?.get(block[k]);
+    const end = k + (span?.instructions.length ?? 1);
+    units.push(span ? runOnce(span, inSequence(span.instructions, runs.slice(k, end), machine), machine) : runs[k]);
+    firsts.push(block[k]);
+    k = end;
+  }
+  return inSequence(firsts, units, machine);
+}
+
+function inSequence(block: Block, runs: readonly Execute[], { interpreter }: Machine): Execute {
   const places = block.map(({ at }) => at);
   return (workers) => {
     for (let k = 0; k < runs.length; k++) {

@@ -12,6 +12,7 @@ import {
 import { createInterpreter, type Frame, MOST_STATEMENTS } from '../../../base/compiler/interpreter.ts';
 import type { KindOf } from '../../kind-of-value.ts';
 import type { MethodWatcher } from '../../watch/watch-method.ts';
+import type { ConstantSpans } from '../constant-spans.ts';
 import type { PairValues } from '../pair-values.ts';
 import type { Form, Instruction, InstructionOf, Program, Variable } from '../program.ts';
 import { createTensor } from '../tensor.ts';
@@ -50,6 +51,8 @@ export interface Machine extends BodyRuntime {
   meter?: (instruction: Instruction, run: Execute) => Execute;
   /** Present if pair values may be deferred. Set before the program is compiled. */
   pairs?: PairValues;
+  /** Present if constants are computed only once. Set before the program is compiled. */
+  constants?: ConstantSpans;
   slot(variable: Variable): number;
   compile(expr: Expr): Compiled;
 }

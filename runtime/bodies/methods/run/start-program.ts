@@ -1,11 +1,13 @@
 /** Compiles the program of a body for a run, and names the statement in its errors. */
 
 import type { Body } from '../../../api/body.ts';
+import { currentDevice } from '../../../api/device/device.ts';
 import { BodyError, MOST_STATEMENTS } from '../../../base/compiler/interpreter.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { currentMonitor } from '../../watch/monitor.ts';
 import { programToRun, watchMethod } from '../../watch/watch-method.ts';
 import type { CheckedBody } from '../checks/check-body.ts';
+import { findConstantSpans } from '../constant-spans.ts';
 import { findPairValues } from '../pair-values.ts';
 import { statementText } from '../statement-text.ts';
 import type { Host } from '../words/word.ts';
@@ -40,6 +42,9 @@ export function startProgram(checked: Compilable, values: Values, host: Host, wo
   machine.meter = createMatmulMeter({ program, own, values, kindOf }, machine, worker);
   // The meter, the debugger and the replay of a failure read every variable after its statement.
   if (own && !machine.meter && !currentMonitor().follower) machine.pairs = findPairValues(program);
+  // A matmul takes simulated time in every step, and a device releases intermediate vectors.
+  const withVectors = !machine.meter && !currentDevice();
+  if (!currentMonitor().follower) machine.constants = findConstantSpans(program, { withVectors, withWorker: true });
   const block = compileBlock(program.instructions, machine, own ?? new Set());
   const execute = machine.tracker?.step(block) ?? block;
   const everyone = [...frames.keys()];

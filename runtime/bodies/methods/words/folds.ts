@@ -114,7 +114,9 @@ const ofComponents = ({ name, what, of, derivative, sorts, divisor }: Fold): Wor
   gives: 'number',
   time: (_, call) => (sorts ? sortingTime(call, call.size) : 2 * call.size),
   start: () => (v: Tensor) => of(v.data),
-  back([by], [v]: [Tensor], [into], result) {
+  back(byResult, [v]: [Tensor], [into], result) {
+    // Destructuring a typed array would allocate an iterator.
+    const by = byResult[0];
     const at = derivative(v.data, result.data[0]);
     if (into && divisor) addToAll(into, chainRule(by, at(0)));
     else for (let i = 0; into && i < into.length; i++) into[i] += chainRule(by, at(i));

@@ -5,7 +5,7 @@ import type { SelectedSamples } from '../../../api/problem.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { SampleMatrix } from '../problems/sample-matrix.ts';
 import { copyInto, createTensor, reshape, type Tensor } from '../tensor.ts';
-import { itemOf } from './folds.ts';
+import { checkIndex } from './folds.ts';
 import { writing } from './vectors.ts';
 import { type Around, type Host, type Outline, sized, type Word, type WordParam } from './word.ts';
 
@@ -38,6 +38,7 @@ const ofShape = (name: string, doc: string, of: (data: Data) => number): Word =>
   gives: 'number',
   shape: ([data]: [Data?]) => data && of(data),
   in: READERS,
+  isInvariant: true,
   start: () => of,
 });
 
@@ -98,8 +99,9 @@ export const SAMPLE_WORDS: readonly Word[] = [
     shape: ([labels, classes]: [Outline?, number?]) => sized(labels && labels.rows * labels.columns, classes),
     start: writing((out, _host, { data }: Tensor, classes: number) => {
       const rows = reshape(out, data.length, classes).fill(0);
-      for (const [k, label] of data.entries()) {
-        itemOf({ length: classes }, label, 'a class');
+      for (let k = 0; k < data.length; k++) {
+        const label = data[k];
+        if (!(Number.isInteger(label) && label >= 0 && label < classes)) checkIndex(classes, label, 'a class');
         rows[k * classes + label] = 1;
       }
     }),

@@ -135,6 +135,7 @@ export const TRAINING_WORDS: readonly Word[] = [
     gives: 'number',
     isName: true,
     shape: (_, { worker }) => worker,
+    isInvariant: true,
     range: (_, nWorkers) => nWorkers,
     in: ['optimizer', 'attack', 'problem'],
     place: () => 'own',
@@ -166,6 +167,7 @@ export const TRAINING_WORDS: readonly Word[] = [
     params: [],
     gives: 'number',
     shape: (_, { nWorkers }) => nWorkers,
+    isInvariant: true,
     isName: true,
     in: ['optimizer', 'compressor', 'aggregator', 'attack', 'problem'],
     start:

@@ -1,0 +1,35 @@
+/** Runs a constant span only when a worker first reaches it. Its values then stay in the worker's frame. */
+import type { ConstantSpan } from '../constant-spans.ts';
+import type { Execute, Machine } from './machine.ts';
+
+export function runOnce(
+  { instructions, written, dependsOnWorker }: ConstantSpan,
+  run: Execute,
+  machine: Machine,
+): Execute {
+  const { frames, tracker } = machine;
+  const slots = written.map(machine.slot);
+  const isShared = !dependsOnWorker && written.every(({ form }) => form === 'plain');
+  const hasValues = new Uint8Array(frames.length);
+  let nLacking = frames.length;
+  /** The worker that has computed the shared values. */
+  let source: number | undefined;
+
+  function share(workers: readonly number[]): void {
+    if (source === undefined) run([workers[0]]);
+    source ??= workers[0];
+    for (const worker of workers) for (const slot of slots) frames[worker][slot] = frames[source][slot];
+  }
+  let execute: Execute = (workers) => {
+    if (nLacking === 0 || workers.every((worker) => hasValues[worker])) return;
+    const lacking = workers.filter((worker) => !hasValues[worker]);
+    if (isShared) share(lacking);
+    else run(lacking);
+    for (const worker of lacking) hasValues[worker] = 1;
+    nLacking -= lacking.length;
+  };
+  // Like literals, the values wait only for the conditions around them.
+  const literal = { do: 'set', at: instructions[0].at, value: { op: 'literal', value: 0 }, declares: true } as const;
+  if (tracker) for (const target of written) execute = tracker.instruction({ ...literal, target }, execute);
+  return execute;
+}
