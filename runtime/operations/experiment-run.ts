@@ -11,6 +11,7 @@ import type { Course } from '../api/training.ts';
 import { givenNotes, noteFields } from '../base/notes/note.ts';
 import { selectSamples, withLastStep } from '../report/statistics/curves.ts';
 import { announceRun } from '../training/loop/step-progress.ts';
+import { wantsSparseCourse } from '../training/methods/history-stride.ts';
 import { createCallComputer } from './compute-calls.ts';
 import { createDeriver } from './derive-metrics.ts';
 import { createExpansion, type ExpandOptions } from './expand.ts';
@@ -135,12 +136,13 @@ export function createExperimentRun(
 /** A stored result may have the course that another experiment asked for. Records must not depend on that. */
 function withWantedCourse(result: PointResult, spec: RunSpec, { charts }: Experiment): PointResult {
   if (!result.ok || !(result.kept?.course || result.kept?.pipeline)) return result;
-  const { course: stored, pipeline, isLong, sparseStride, isSparse: _, ...kept } = result.kept;
-  const wantsSparse = 'course' in spec && spec.course === 'sparse';
+  const { course: stored, pipeline, isLong, sparseStride, hasCostlySamples, isSparse: _, ...kept } = result.kept;
+  const asked = 'course' in spec && spec.course;
+  const wantsSparse = wantsSparseCourse(asked, hasCostlySamples);
   const samples =
     stored && sparseStride && wantsSparse ? withLastStep(thinned(stored, sparseStride), result.metrics) : stored;
   const course =
-    samples && wantsSparse && !isLong && charts.length > 0 ? { ...samples, isUnused: true as const } : samples;
+    samples && asked === 'sparse' && !isLong && charts.length > 0 ? { ...samples, isUnused: true as const } : samples;
   const wanted =
     (isLong || 'course' in spec) && (course?.steps.length ? { course } : pipeline?.rows.length && { pipeline });
   return { ...result, kept: { ...kept, ...(wanted || {}) } };

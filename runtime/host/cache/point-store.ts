@@ -13,6 +13,7 @@ import { limitedId } from '../../operations/content-id.ts';
 import type { PointResult } from '../../operations/point-result.ts';
 import type { PointRunner } from '../../operations/run-point.ts';
 import { goalOf } from '../../operations/train/create-pruner.ts';
+import { wantsSparseCourse } from '../../training/methods/history-stride.ts';
 import { logInputs } from '../torch/input-log.ts';
 import { hasSavedWeights } from '../torch/saved-weights.ts';
 import { foldersOfOtherEngines } from './code-id.ts';
@@ -115,7 +116,9 @@ const asReused = (result: PointResult): PointResult =>
 const lacksCourse = (known: PointResult, spec: RunSpec): boolean =>
   'course' in spec &&
   known.ok &&
-  (known.kept?.isSparse ? spec.course !== 'sparse' : !known.kept?.course && !known.kept?.pipeline);
+  (known.kept?.isSparse
+    ? !wantsSparseCourse(spec.course, known.kept.hasCostlySamples)
+    : !known.kept?.course && !known.kept?.pipeline);
 
 function lacksWeights(known: PointResult, spec: RunSpec): boolean {
   const files = known.ok && known.isVolatile ? modelsOf(spec).map(({ uri }) => fileURLToPath(uri)) : [];

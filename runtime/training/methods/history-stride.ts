@@ -1,5 +1,6 @@
 /** How often a run samples its metrics for its history, so that these take a bounded share of its work. */
 import type { ProblemFacts } from '../../api/problem.ts';
+import type { TrainSpec } from '../../api/run.ts';
 
 export const MOST_SAMPLES = 100;
 /** Fewer would not show a curve. */
@@ -16,3 +17,18 @@ export function historyStride(facts: ProblemFacts, nWorkers: number, nSteps: num
   const affordable = (FREE_WORK + work / STEPS_PER_SAMPLE) / Math.max(1, historyWork ?? measureWork);
   return Math.ceil(nSteps / Math.max(FEWEST_SAMPLES, Math.min(MOST_SAMPLES - 1, affordable)));
 }
+
+/** Multiplications of a history that is not worth thinning. */
+const NEGLIGIBLE_WORK = 5e5;
+
+/** Whether the samples at `stride` exceed their share of the run, because `historyWork` ignores the size of the data. */
+export function areSamplesCostly(facts: ProblemFacts, nWorkers: number, nSteps: number, stride: number): boolean {
+  const { dimension, gradientWork = dimension, measureWork = gradientWork, measuredWorkers = nWorkers } = facts;
+  if (facts.historyWork === undefined || !facts.selectsSamples) return false;
+  const perSample = measureWork * (facts.measuresEachWorker ? Math.min(nWorkers, measuredWorkers) : 1);
+  return (nSteps / stride) * perSample > NEGLIGIBLE_WORK + (nSteps * gradientWork * nWorkers) / STEPS_PER_SAMPLE;
+}
+
+/** Whether a run with this `course` in its spec stores only the samples that verdicts read. */
+export const wantsSparseCourse = (course: TrainSpec['course'] | false, hasCostlySamples = false): boolean =>
+  course === 'sparse' || (hasCostlySamples && course !== true);
