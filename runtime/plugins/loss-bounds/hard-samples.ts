@@ -1,17 +1,25 @@
 /** No sample of a network has a negative loss, so the samples with the largest losses often exceed a limit alone. */
+
+import type { DatasetDescriptor } from '../../api/dataset.ts';
+import type { BoundKind } from '../../api/descriptor.ts';
 import { chainOf, type Layers } from '../../training/index.ts';
-import { createNetworkPasses, SMALL_BLOCK } from '../problems/network/passes.ts';
-import type { network } from '../problems/network.ts';
+import { createNetworkPasses, type Loss, SMALL_BLOCK } from '../problems/network/passes.ts';
 import type { LossExceeds } from './loss-bounds.ts';
 
-export type NetworkValues = Parameters<typeof network.build>[0];
+export type NetworkValues = {
+  readonly layers: Layers;
+  readonly data: BoundKind<DatasetDescriptor>;
+  readonly precision: string;
+  readonly measured: number;
+  readonly loss: Loss;
+};
 
 /** All samples are ranked again after the work of this many passes over them. */
 const PASSES_PER_RANKING = 6;
 
 export function createHardSampleBound({ layers, data, precision, measured, loss }: NetworkValues): LossExceeds {
   const { train } = data.descriptor.build(data.values);
-  const chain = chainOf(layers as Layers, { positions: 1, channels: train.nFeatures });
+  const chain = chainOf(layers, { positions: 1, channels: train.nFeatures });
   const passes = createNetworkPasses(chain, train, precision === 'single' ? Float32Array : Float64Array, loss);
   const nSamples = Math.min(measured || train.nSamples, train.nSamples);
   const order = Int32Array.from({ length: nSamples }, (_, i) => i);
