@@ -19,7 +19,12 @@ Exit codes:
   130  stopped with Ctrl-C; finished points are printed
   143  stopped by SIGTERM; finished points are printed`;
 
-const CHECK = `
+const FOLDERS = `
+Folders are searched recursively, except for hidden files and folders, node_modules, site-packages and symbolic links
+to folders. Exits with 2 if no file is found.`;
+
+const CHECK = `${FOLDERS}
+
 Formats:
   text   file:line:column: error[code]: message, and a hint below
   json   one array of issues, including the editor's quick fixes
@@ -30,9 +35,21 @@ Exits with 1 on an error, not on a warning. If the plugins of one project cannot
 the other projects and exits with 2.
 
 Examples:
+  $ syncline check
   $ syncline check examples/*.syncline
   $ syncline check --format json mine.syncline
   $ syncline check --format sarif examples/*.syncline > syncline.sarif`;
+
+const FORMAT = `${FOLDERS}
+
+Only white space changes. A file keeps its encoding, line ends and permissions, and a file with syntax errors is left
+untouched. With - as the file, the formatted text goes to standard output.
+
+Exits with 1 if a file has syntax errors or, with --check, would change. Exits with 2 if a file cannot be read or written.
+
+Examples:
+  $ syncline format mine.syncline
+  $ syncline format --check examples`;
 
 const SWEEP = `
 \`--set\` overrides a value in the file; include its unit. A constant takes one value, and an axis takes one value, a list or a
@@ -95,7 +112,8 @@ Examples:
   $ syncline report mine.jsonl bandwidth --format csv > bandwidth.csv
   $ syncline report mine.jsonl --format json | jq .expectations`;
 
-const TEST = `
+const TEST = `${FOLDERS}
+
 Reporters:
   spec   each claim with the measured value at its worst point
   json   one object with all cases
@@ -111,6 +129,7 @@ ${SWEEP}
 Exits with 1 if a claim or a point fails, or a file has errors.
 
 Examples:
+  $ syncline test
   $ syncline test examples/*.syncline
   $ syncline test --quick examples/multitree.syncline
   $ syncline test --reporter junit examples/*.syncline > claims.xml`;
@@ -287,7 +306,7 @@ The editor keeps stored runs in the folder .syncline-runs of the project. \`run\
 \`repeat\` runs the stored texts again, and exits with 1 if the numbers differ. \`continue\` reuses the finished points.
 A stored run with a name, a note or a pin is never removed to make room.
 A filter with a metric matches if one point meets all conditions, averaged over its seeds; the row shows that point.
-A name that is a setting means that setting; write \`metrics.steps\` for the metric.
+A name that is a numeric setting means that setting; write \`metrics.steps\` for the metric.
 
 Examples:
   $ syncline runs init
@@ -307,6 +326,7 @@ Examples:
 export const HELP = {
   main: MAIN,
   check: CHECK,
+  format: FORMAT,
   run: RUN,
   merge: MERGE,
   submit: SUBMIT,

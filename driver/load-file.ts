@@ -12,7 +12,7 @@ import { type Environment, UsageError } from './environment.ts';
 import { modelsOf } from './with-torch.ts';
 
 /** The file name for standard input; its imports are relative to the working directory. */
-const INPUT = '-';
+export const INPUT = '-';
 
 export type LoadedIssue = PlacedIssue & {
   /** The `--set` that contains the issue; `place` is then that of the replaced value in the file. */

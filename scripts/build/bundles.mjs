@@ -53,6 +53,9 @@ const processes = {
   'detached-run': 'driver/runs/main.ts',
   debuggee: 'runtime/host/threads/debuggee.ts',
 };
+/** For `syncline format`, which uses the language server's formatter in its own process. */
+const FORMATTER = `exports.createSourceFormatter = () =>
+  require('./language/editor/formatting/format-source.ts').createSourceFormatter();`;
 const engineSource = () =>
   Object.entries(processes)
     .map(
@@ -61,6 +64,7 @@ const engineSource = () =>
   return require('./${file}');
 };`,
     )
+    .concat(FORMATTER)
     .join('\n');
 /** A small file that loads a large one. */
 const startOf = (contents) => ({

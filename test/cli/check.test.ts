@@ -68,6 +68,6 @@ describe('syncline check', () => {
         stdout: '',
         stderr: 'error: there is no file `no.syncline`\n',
       });
-      assert.deepEqual((await call(['check', '.'])).stderr, 'error: expected a file, found the directory `.`\n');
+      assert.deepEqual((await call(['plan', '.'])).stderr, 'error: expected a file, found the directory `.`\n');
     }));
 });

@@ -23,6 +23,7 @@ describe('syncline __complete', () => {
   it('offers commands, and hides itself', async () => {
     const commands = [
       'check',
+      'format',
       'run',
       'merge',
       'submit',

@@ -97,6 +97,10 @@ describe('the list of stored runs', () => {
       assert.deepEqual(idsOf(await list('--filter', 'steps<5')), [fixed.id]);
       assert.deepEqual(idsOf(await list('--filter', 'metrics.steps<5')), [stopped.id, fixed.id]);
       assert.deepEqual(idsOf(await list('--filter', 'loss=crossEntropy loss<99')), [net.id]);
+      assert.deepEqual(idsOf(await list('--filter', 'loss=crossEntropy and loss < 99 AND sgd')), [net.id]);
+      assert.deepEqual(await list('--filter', 'loss=crossEntropy and loss>99'), []);
+      assert.deepEqual(await list('--sort', 'loss'), await list('--sort', 'metrics.loss'));
+      assert.equal((await list('--sort', 'problem.loss'))[0].id, net.id);
       function countReads(options: Partial<ListOptions>): number {
         let nReads = 0;
         const counting = new Proxy(store, {

@@ -58,7 +58,7 @@ function partAround({ start, end }: Span, root: AstNode, text: string): Span {
   return { start: before?.start ?? 0, end: after?.end ?? text.length };
 }
 
-function applyChanges(text: string, changes: readonly Change[]): string {
+export function applyChanges(text: string, changes: readonly Change[]): string {
   let result = '';
   let from = 0;
   for (const { start, end, text: replacement } of changes) {

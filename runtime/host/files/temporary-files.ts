@@ -7,11 +7,14 @@ import { randomUUID } from 'node:crypto';
 import {
   closeSync,
   existsSync,
+  fchmodSync,
+  fchownSync,
   fsyncSync,
   openSync,
   readdirSync,
   realpathSync,
   rmSync,
+  type Stats,
   statSync,
   writeFileSync,
 } from 'node:fs';
@@ -57,10 +60,11 @@ function isOld(file: string): boolean {
 }
 
 /**
- * Replaces a small file as a whole, and creates its folder if necessary.
+ * Replaces a small file as a whole, and creates its folder if necessary. With `original`, the file keeps that owner
+ * and those permissions, whatever the umask is.
  * @throws the errors of the system; the old file is then unchanged.
  */
-export function replaceFile(file: string, text: string, mode?: number): void {
+export function replaceFile(file: string, text: string | Uint8Array, mode?: number, original?: Stats): void {
   makeFolder(path.dirname(file));
   // A link to a file elsewhere stays.
   const place = existsSync(file) ? realpathSync(file) : file;
@@ -69,6 +73,7 @@ export function replaceFile(file: string, text: string, mode?: number): void {
     const opened = openSync(temporary, 'w', mode);
     try {
       writeFileSync(opened, text);
+      if (original) copyPermissions(original, opened);
       fsyncSync(opened);
     } finally {
       closeSync(opened);
@@ -77,5 +82,15 @@ export function replaceFile(file: string, text: string, mode?: number): void {
   } catch (error) {
     rmSync(temporary, { force: true });
     throw error;
+  }
+}
+
+function copyPermissions({ mode, uid, gid }: Stats, opened: number): void {
+  try {
+    fchmodSync(opened, mode);
+    fchownSync(opened, -1, gid);
+    fchownSync(opened, uid, -1);
+  } catch {
+    // Only root can change the owner, and some file systems have no permissions.
   }
 }

@@ -28,7 +28,10 @@ export function explainQuery({ filter, sortedSetting, all, rows, read }: Answere
   const unreadable = [...read].flatMap(([{ id }, { problem }]) =>
     problem ? `the metrics of run ${id} cannot be read: ${problem}` : [],
   );
-  return [...new Set([...unmet, ...ambiguous, ...unreadable])];
+  const operators = filter.words
+    .filter((word) => rows.length === 0 && /^(or|not|\|\|)$/i.test(word))
+    .map((word) => `\`${word}\` is searched as a word; conditions can only be joined with \`and\``);
+  return [...new Set([...operators, ...unmet, ...ambiguous, ...unreadable])];
 }
 
 function whyUnmet(

@@ -46,7 +46,7 @@ export function parseFilter(text: string, rows: readonly RunRow[]): Filter {
   return { words, ofSettings, ofMetrics };
 }
 
-/** A comparison is one word, also if it is written with blanks: `size >= 1 MiB`. */
+/** A comparison is one word, also if it is written with blanks: `size >= 1 MiB`. All words must match, so `and` adds nothing. */
 const wordsOf = (filter: string): string[] =>
   filter
     .replace(/\s*(<=|>=|[!=]=|[=<>])\s*/g, (_, operator: string) => (operator === '==' ? '=' : operator))
@@ -54,14 +54,19 @@ const wordsOf = (filter: string): string[] =>
       unitNamed(next) ? start : spaced,
     )
     .split(/\s+/)
-    .filter(Boolean);
+    .filter(Boolean)
+    .filter((word, index) => index === 0 || !/^(and|&&)$/i.test(word));
 
 /** A number cannot match a setting that has only words: `loss<0.6` is not about the loss function of a network. */
 function comparesSetting({ name, operator, wanted }: Comparison, rows: readonly RunRow[]): boolean {
   const needsNumber = operator !== '!=' && /^-?[\d.]/.test(wanted);
-  const canMatch = (shown: ShownSetting): boolean =>
-    !needsNumber || shown.isUnused || /(?:^|[ [])-?\d/.test(shown.text);
-  return rows.some((row) => settingsNamed(row, name).some(canMatch));
+  return needsNumber ? isNumericSetting(name, rows) : rows.some((row) => settingsNamed(row, name).length > 0);
+}
+
+/** Such a setting hides a metric of the same name, in filters and in orders. */
+export function isNumericSetting(name: string, rows: readonly RunRow[]): boolean {
+  const canBeNumber = (shown: ShownSetting): boolean => shown.isUnused || /(?:^|[ [])-?\d/.test(shown.text);
+  return rows.some((row) => settingsNamed(row, name).some(canBeNumber));
 }
 
 /** Whether `name` is the path of a setting, or its end. */

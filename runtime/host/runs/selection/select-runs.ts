@@ -5,7 +5,16 @@
 import type { RunRow } from '../run-rows.ts';
 import { settingColumns } from '../settings/setting-columns.ts';
 import { explainQuery } from './explain-query.ts';
-import { type Filter, hasWord, isNamed, meetsMetric, meetsSetting, parseFilter, withoutPrefix } from './filter.ts';
+import {
+  type Filter,
+  hasWord,
+  isNamed,
+  isNumericSetting,
+  meetsMetric,
+  meetsSetting,
+  parseFilter,
+  withoutPrefix,
+} from './filter.ts';
 import { byMetric, bySetting, ORDERS, type Order, type RunOrder } from './orders.ts';
 import { metricNamed, metricValue, type RunPoints, rowAtPoint, type SelectedRow } from './run-points.ts';
 
@@ -43,18 +52,18 @@ interface ResolvedQuery {
   readonly isReversed: boolean;
 }
 
-/** `pointsOf` is only called if a metric is requested, and at most once for a run. */
+/** `pointsOf` is only called if a name can mean a metric, and at most once for a run. */
 export function selectRuns(all: readonly RunRow[], query: RunQuery, pointsOf: (row: RunRow) => RunPoints): Selection {
   const filter = parseFilter(query.filter ?? '', all);
   const candidates = all.filter((row) => mayMatch(row, filter));
-  const sort = sortKeyOf(query.sort ?? 'started', filter, candidates, all);
+  const read = new Map<RunRow, RunPoints>();
+  const sort = sortKeyOf(query.sort ?? 'started', filter, candidates, all, readOnce);
   const requested = [
     ...(query.metrics ?? []).map(withoutPrefix),
     ...filter.ofMetrics.map(({ name }) => name),
     ...(sort.kind === 'metric' ? [sort.name] : []),
   ];
   const resolved = { filter, sort, requested, isReversed: query.isReversed ?? false };
-  const read = new Map<RunRow, RunPoints>();
 
   function readOnce(row: RunRow): RunPoints {
     if (!read.has(row)) read.set(row, pointsOf(row));
@@ -94,14 +103,22 @@ const matches = (row: SelectedRow, { words, ofSettings, ofMetrics }: Filter): bo
   ofSettings.every((comparison) => meetsSetting(row, comparison)) &&
   words.every((word) => hasWord(row, word));
 
-function sortKeyOf(name: string, filter: Filter, listed: readonly RunRow[], all: readonly RunRow[]): SortKey {
+function sortKeyOf(
+  name: string,
+  filter: Filter,
+  listed: readonly RunRow[],
+  all: readonly RunRow[],
+  pointsOf: (row: RunRow) => RunPoints,
+): SortKey {
   if (Object.hasOwn(ORDERS, name)) return { kind: 'column', name };
   if (name.startsWith('.')) return { kind: 'setting', name: name.slice(1) };
   if (filter.ofMetrics.some((comparison) => comparison.name === name)) return { kind: 'metric', name };
   const differing = settingColumns(listed).map(({ path }) => path);
   const paths = new Set([...differing, ...all.flatMap(({ settings }) => Object.keys(settings))]);
   const path = [...paths].find((one) => isNamed(one, name));
-  return path === undefined ? { kind: 'metric', name: withoutPrefix(name) } : { kind: 'setting', name: path };
+  if (path === undefined) return { kind: 'metric', name: withoutPrefix(name) };
+  const isMetric = !isNumericSetting(name, all) && listed.some((row) => metricNamed(pointsOf(row), name));
+  return isMetric ? { kind: 'metric', name } : { kind: 'setting', name: path };
 }
 
 /** `undefined` if the run does not match. Showing or sorting by a metric hides no run. */
