@@ -145,11 +145,15 @@ export function createLossCompiler(machine: Machine): (block: Block, constants?:
     const started = new Map<string | number, Call>();
     // Results are copied to the tape, so that the workers can share the storage of a pure word.
     const isShared = isPure(word) && !word.calls;
+    // Shared random values are drawn by one call for each shape, so that all workers get the same fixed values.
+    const sharedFlag = word.isRandom ? word.params.findIndex(({ name }) => name === 'shared') : -1;
+    const ownerOf = (values: readonly unknown[], worker: number): string | number =>
+      sharedFlag >= 0 && values[sharedFlag] ? `shared ${values.filter((value) => !isTensor(value))}` : worker;
     const general = ({ worker, tape }: Evaluation): unknown => {
       const given = new Array<unknown>(slots.length);
       for (let k = 0; k < slots.length; k++) given[k] = frame[slots[k]];
       const values = unwrapped(given);
-      const key = isShared ? 0 : keepsState ? `${worker} ${machine.pass}` : worker;
+      const key = isShared ? 0 : keepsState ? `${ownerOf(values, worker)} ${machine.pass}` : worker;
       let call = started.get(key);
       if (!call) {
         call = word.start?.({ host, worker, isOwn: true }) as Call;
