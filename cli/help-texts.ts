@@ -35,7 +35,6 @@ Exits with 1 on an error, not on a warning. If the plugins of one project cannot
 the other projects and exits with 2.
 
 Examples:
-  $ syncline check
   $ syncline check examples/*.syncline
   $ syncline check --format json mine.syncline
   $ syncline check --format sarif examples/*.syncline > syncline.sarif`;
@@ -49,7 +48,7 @@ Exits with 1 if a file has syntax errors or, with --check, would change. Exits w
 
 Examples:
   $ syncline format mine.syncline
-  $ syncline format --check examples`;
+  $ syncline format --check examples/getting-started.syncline`;
 
 const SWEEP = `
 \`--set\` overrides a value in the file; include its unit. A constant takes one value, and an axis takes one value, a list or a
@@ -129,7 +128,6 @@ ${SWEEP}
 Exits with 1 if a claim or a point fails, or a file has errors.
 
 Examples:
-  $ syncline test
   $ syncline test examples/*.syncline
   $ syncline test --quick examples/multitree.syncline
   $ syncline test --reporter junit examples/*.syncline > claims.xml`;

@@ -4,6 +4,7 @@
  */
 import * as vscode from 'vscode';
 import type { BaseLanguageClient, CodeLensRequest, InlayHintRequest } from 'vscode-languageclient';
+import { ADD_TEST_COMMAND } from '../runtime/api/add-test-request.ts';
 import type { PlannedFile, StoppedExperiment } from '../runtime/api/plan.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
 import type { RunInput } from '../runtime/api/run-input.ts';
@@ -80,6 +81,7 @@ export function startLanguage(
       initializationOptions: () => ({
         commands: [
           RENAME_COMMAND,
+          ADD_TEST_COMMAND,
           RUN_COMMAND,
           NETWORK_COMMAND,
           REFERENCE_COMMAND,

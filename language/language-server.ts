@@ -12,8 +12,9 @@ export class SynclineLanguageServer extends DefaultLanguageServer {
 
   protected override buildInitializeResult(params: InitializeParams): InitializeResult {
     const result = super.buildInitializeResult(params);
-    const { QuickFix, RefactorExtract, RefactorRewrite, SourceFixAll, SourceOrganizeImports } = CodeActionKind;
-    const codeActionKinds = [QuickFix, RefactorExtract, RefactorRewrite, SourceFixAll, SourceOrganizeImports];
+    const { QuickFix, Refactor, RefactorExtract, RefactorRewrite, SourceFixAll, SourceOrganizeImports } =
+      CodeActionKind;
+    const codeActionKinds = [QuickFix, Refactor, RefactorExtract, RefactorRewrite, SourceFixAll, SourceOrganizeImports];
     const capabilities = {
       ...result.capabilities,
       selectionRangeProvider: true,

@@ -18,6 +18,7 @@ import type { BackgroundChecks } from './background/background-checks.ts';
 import { AT_ONCE } from './background/work-queue.ts';
 import { type Catalogs, toCatalogs } from './catalogs.ts';
 import { ClientSettings } from './client-settings.ts';
+import { createTestWriter, type TestWriter } from './editor/add-test/write-test.ts';
 import { type AskClient, clientAbilities } from './editor/client-abilities.ts';
 import { SynclineCodeActionProvider } from './editor/code-actions.ts';
 import { SynclineCodeLensProvider } from './editor/code-lens.ts';
@@ -27,6 +28,7 @@ import { SynclineDocumentLinkProvider } from './editor/document-links.ts';
 import { SynclineDocumentSymbolProvider } from './editor/document-symbols.ts';
 import { SynclineFileRenames } from './editor/file-renames.ts';
 import { SynclineFoldingRangeProvider } from './editor/folding.ts';
+import { createSourceFormatter } from './editor/formatting/format-source.ts';
 import { SynclineFormatter } from './editor/formatting/formatter.ts';
 import { SynclineHoverProvider } from './editor/hover.ts';
 import { SynclineInlayHintProvider } from './editor/inlay-hints.ts';
@@ -37,7 +39,7 @@ import type { Machine } from './editor/run-time-label.ts';
 import { SynclineSemanticTokenProvider } from './editor/semantic-tokens.ts';
 import { SynclineSignatureHelpProvider } from './editor/signature-help.ts';
 import { SynclineWorkspaceSymbolProvider } from './editor/workspace-symbols.ts';
-import { createFixTrial } from './fixes/editor-trial.ts';
+import { createFixTrial, createTrialAnalyzer } from './fixes/editor-trial.ts';
 import { SynclineGeneratedModule, SynclineGeneratedSharedModule } from './generated/module.ts';
 import { GuardedLock } from './guarded-lock.ts';
 import { SynclineLanguageServer } from './language-server.ts';
@@ -47,6 +49,7 @@ export interface SynclineServices {
   readonly shared: LangiumSharedServices;
   readonly syncline: LangiumServices;
   readonly background: BackgroundChecks;
+  readonly testWriter: TestWriter;
 }
 
 /** `host` replaces shared services, such as the pacing of updates. */
@@ -66,11 +69,15 @@ export function createSynclineServices(
     host,
   );
   const client = clientAbilities(shared);
+  const createTrialServices = () => createSynclineServices(filesOf(shared), catalogs, {}, inBackground);
+  const analyzeTrial = createTrialAnalyzer(shared, createTrialServices, catalogs);
+  const testWriter = createTestWriter(analyzeTrial, createSourceFormatter(shared), catalogs);
+  const codeActions = () => new SynclineCodeActionProvider(catalogs, client, createFixTrial(analyzeTrial), testWriter);
   const syncline: LangiumServices = inject(
     createDefaultModule({ shared }),
     SynclineGeneratedModule,
     plainModule(catalogs, () => background, client),
-    editorModule(catalogs, machine, client, inBackground),
+    editorModule(catalogs, machine, client, inBackground, codeActions),
   );
   const background: BackgroundChecks = connect(shared, syncline, catalogs, inBackground);
   shared.workspace.ConfigurationProvider.onConfigurationSectionUpdate(() => {
@@ -78,7 +85,7 @@ export function createSynclineServices(
     context.connection?.languages.inlayHint.refresh().catch(() => undefined);
   });
   if (!context.connection) void shared.workspace.ConfigurationProvider.initialized({});
-  return { shared, syncline, background };
+  return { shared, syncline, background, testWriter };
 }
 
 function sharedEditorModule(catalogs: Catalogs): Module<LangiumSharedServices, PartialLangiumSharedServices> {
@@ -101,6 +108,7 @@ function editorModule(
   machine: Machine,
   client: AskClient,
   inBackground: Background,
+  codeActions: () => SynclineCodeActionProvider,
 ): Module<LangiumServices, PartialLangiumServices> {
   const { delegate } = inBackground;
   return {
@@ -114,10 +122,7 @@ function editorModule(
       HoverProvider: () => new SynclineHoverProvider(catalogs, client),
       SignatureHelp: (services) => new SynclineSignatureHelpProvider(services.parser, catalogs),
       SemanticTokenProvider: (services) => new SynclineSemanticTokenProvider(services, catalogs),
-      CodeActionProvider: ({ shared }) => {
-        const create = () => createSynclineServices(filesOf(shared), catalogs, {}, inBackground);
-        return new SynclineCodeActionProvider(catalogs, client, createFixTrial(shared, create, catalogs));
-      },
+      CodeActionProvider: codeActions,
       DefinitionProvider: (services) => new SynclineDefinitionProvider(services, catalogs, client),
       RenameProvider: (services) =>
         new SynclineRenameProvider(

@@ -4,6 +4,7 @@ import { LANGUAGE, type SynclineLanguage } from '../language-client.ts';
 import type { ResultsView } from '../messages.ts';
 import { isPlanned, planText, requestOf, stoppedIn } from '../runs/plan-text.ts';
 import type { RunController } from '../runs/run-controller.ts';
+import { registerAddTest } from './add-test.ts';
 import { reportTests } from './report-tests.ts';
 import { claimsOf, createTestItems, experimentId, type TestItems } from './test-items.ts';
 
@@ -45,6 +46,7 @@ export function createTestExplorer(language: SynclineLanguage, runs: RunControll
     );
   const listeners = vscode.Disposable.from(
     items,
+    registerAddTest(language, items),
     runs.onDidChange(() => reportOtherRuns(state)),
     profile('Run', false),
     profile('Run a Sample of the Points', true),

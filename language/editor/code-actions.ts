@@ -1,6 +1,6 @@
 /**
  * Code actions: quick fixes from diagnostics and from the syntax tree, `source.fixAll` for fixes that are certain,
- * refactorings of the selection, and `source.organizeImports`. Every fix is tried before it is offered.
+ * refactorings of the selection, tests of methods, and `source.organizeImports`. Every fix is tried before it is offered.
  */
 import { Cancellation, type LangiumDocument, TextDocument } from 'langium';
 import type { CodeActionProvider } from 'langium/lsp';
@@ -17,6 +17,8 @@ import type { Fix } from '../../runtime/api/issue.ts';
 import type { Catalogs } from '../catalogs.ts';
 import type { TryFixes } from '../fixes/editor-trial.ts';
 import type { DiagnosticData } from '../validator.ts';
+import { addTestActions } from './add-test/actions.ts';
+import type { TestWriter } from './add-test/write-test.ts';
 import type { AskClient } from './client-abilities.ts';
 import type { QuickFix } from './code-actions-edits.ts';
 import { quickFixesFor } from './code-actions-from-tree.ts';
@@ -34,8 +36,10 @@ export class SynclineCodeActionProvider implements CodeActionProvider {
   private readonly catalogs: Catalogs;
   private readonly client: AskClient;
   private readonly working: TryFixes;
+  private readonly testWriter: TestWriter;
 
-  constructor(catalogs: Catalogs, client: AskClient, working: TryFixes) {
+  constructor(catalogs: Catalogs, client: AskClient, working: TryFixes, testWriter: TestWriter) {
+    this.testWriter = testWriter;
     this.working = working;
     this.catalogs = catalogs;
     this.client = client;
@@ -54,11 +58,14 @@ export class SynclineCodeActionProvider implements CodeActionProvider {
       ...(!only || wants(CodeActionKind.RefactorRewrite) ? rewrites(document, range, this.catalogs(document)) : []),
       ...(wants(CodeActionKind.SourceOrganizeImports) ? organize(document) : []),
     ];
-    const [fixes, all] = await Promise.all([
+    const [fixes, all, tests] = await Promise.all([
       !only || wants(CodeActionKind.QuickFix) ? this.quickFixes(document, diagnostics, token) : [],
       wants(CodeActionKind.SourceFixAll) ? fixAll(document, this.working) : [],
+      !only || wants(CodeActionKind.Refactor)
+        ? addTestActions(document, { range, context }, this.client(), this.testWriter, token)
+        : [],
     ]);
-    return [...fixes, ...all, ...others];
+    return [...fixes, ...all, ...others, ...tests];
   }
 
   /** The name is a suggestion; editors with the rename command ask for another one. */

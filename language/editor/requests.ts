@@ -4,12 +4,14 @@
  */
 import { DocumentState, URI } from 'langium';
 import type { Connection } from 'vscode-languageserver';
+import { ADD_TEST_REQUEST, type AddTestAnswer, type AddTestQuestion } from '../../runtime/api/add-test-request.ts';
 import type { NetworkQuestion } from '../../runtime/api/network-picture.ts';
 import { WRITE_REQUEST, type WriteQuestion } from '../../runtime/api/write-request.ts';
 import type { NumberQuestion } from '../../runtime/api/written-number.ts';
 import type { Catalogs } from '../catalogs.ts';
 import type { SynclineServices } from '../module.ts';
 import { withPluginReplies } from '../pending-plugins.ts';
+import { readBuilt } from '../read-built.ts';
 import { ASSIST_REQUEST, type AssistQuestion, answerAssistant } from './assistant.ts';
 import { answerNetwork, answerSchedule, NETWORK_REQUEST, SCHEDULE_REQUEST } from './network/answer.ts';
 import { NUMBER_REQUEST, numberAt } from './number-at.ts';
@@ -50,6 +52,16 @@ export function answerRequests(
     await shared.workspace.DocumentBuilder.waitUntil(DocumentState.Linked, address);
     const document = shared.workspace.LangiumDocuments.getDocument(address);
     return document ? numberAt(document, position, catalogs(document)) : null;
+  });
+  connection.onRequest(ADD_TEST_REQUEST, async ({ uri, line, ...choices }: AddTestQuestion): Promise<AddTestAnswer> => {
+    flush();
+    await shared.workspace.WorkspaceManager.ready;
+    const address = URI.parse(uri);
+    const write = await readBuilt(shared, address, async () => {
+      const document = shared.workspace.LangiumDocuments.getDocument(address);
+      return document && services.testWriter(document, line);
+    });
+    return write?.(choices) ?? { refusal: 'Open a Syncline file to test one of its methods.' };
   });
   connection.onRequest(WRITE_REQUEST, (question: WriteQuestion) =>
     answerWrite(question, services.syncline.parser.LangiumParser, catalogAt(question.uri, catalogs)),

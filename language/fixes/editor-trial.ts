@@ -7,7 +7,7 @@ import {
   URI,
 } from 'langium';
 import type { Diagnostic } from 'vscode-languageserver';
-import { type AnalyzingServices, analyzerOf } from '../analyze.ts';
+import { type Analyze, type AnalyzingServices, analyzerOf } from '../analyze.ts';
 import type { Catalogs } from '../catalogs.ts';
 import * as ast from '../generated/ast.ts';
 import { type IssuesOf, type TriedFix, workingFixes } from './working-fixes.ts';
@@ -23,17 +23,24 @@ export type TryFixes = <F extends TriedFix>(
 const PATIENCE = 500;
 
 /** The services are created at the first trial and kept. */
-export function createFixTrial(
+export function createTrialAnalyzer(
   { workspace }: LangiumSharedCoreServices,
   create: () => AnalyzingServices,
   catalogs: Catalogs,
-): TryFixes {
+): Analyze {
   const read = async (address: string): Promise<string | undefined> => {
     const uri = URI.parse(address);
     const open = workspace.LangiumDocuments.getDocument(uri);
     return open ? open.textDocument.getText() : workspace.FileSystemProvider.readFile(uri).catch(() => undefined);
   };
-  let analyze: ReturnType<typeof analyzerOf> | undefined;
+  let analyze: Analyze | undefined;
+  return (...given) => {
+    analyze ??= analyzerOf(create(), catalogs, read, PATIENCE);
+    return analyze(...given);
+  };
+}
+
+export function createFixTrial(analyze: Analyze): TryFixes {
   /** By the diagnostics of a build, because editors ask again at each move of the cursor. */
   const known = new WeakMap<object, Map<string, ReturnType<IssuesOf>>>();
 
@@ -43,7 +50,6 @@ export function createFixTrial(
     known.set(build, tried);
     const issuesOf: IssuesOf = (text) => {
       if (token?.isCancellationRequested) throw OperationCancelled;
-      analyze ??= analyzerOf(create(), catalogs, read, PATIENCE);
       const found = tried.get(text) ?? analyze(text, document.uri.toString()).then(({ issues }) => issues);
       tried.set(text, found);
       // The next build waits for this request, so a key that cancels it must not wait for the trial.

@@ -17,6 +17,7 @@ const FILES = [
   'keystrokes.ts',
   'random-edits.ts',
   'authoring.ts',
+  'added-tests.ts',
   'server-start.ts',
   'large-projects.ts',
   'open-file.ts',

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { chmodSync, cpSync, lstatSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { findFiles } from '../../cli/find-files.ts';
-import { describeLong, sample } from '../size.ts';
+import { describeLong, sampleGenerated } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const UNTIDY = '// ± 1\nlet  delay=5µs\n';
@@ -75,7 +75,7 @@ describeLong('syncline format', () => {
   it('keeps the comments and plans of the examples, and is stable', () =>
     inFolder({}, async ({ path: folder, call }) => {
       cpSync('examples', folder, { recursive: true });
-      const files = sample(findFiles([], folder), 20);
+      const files = sampleGenerated(findFiles([], folder), { reduced: 30, complete: 30 });
       const read = (file: string) => readFileSync(path.join(folder, file), 'utf8');
       async function meaningOf(file: string) {
         const { code, stdout } = await call(['plan', file]);

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { FrameLocator, Page } from 'playwright-core';
-import type { Workbench } from './harness/drive-workbench.ts';
+import { comesUp, type Workbench } from './harness/drive-workbench.ts';
 import { beginScenario } from './harness/scenario.ts';
 import { until } from './harness/until.ts';
 
@@ -47,6 +47,10 @@ describe('a project of several files in the user interface', () => {
     mkdirSync(path.join(folder, 'lib'));
     setSpeed(16);
     writeFileSync(path.join(folder, 'paper.syncline'), PAPER);
+    writeFileSync(
+      path.join(folder, 'method.syncline'),
+      'optimizer doubled(lr: positive) {\n  x = x - lr * gradient * 2\n}\n',
+    );
     panel = page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
   });
 
@@ -99,5 +103,28 @@ describe('a project of several files in the user interface', () => {
     await panel.locator('.figures th', { hasText: 'bandwidth' }).first().waitFor();
     await panel.getByText('bandwidth 2 GB/s').first().waitFor();
     await workbench.shoot('project-4-compared');
+  });
+
+  it('a method gets a test from the light bulb, which fails in the Testing view', async () => {
+    await workbench.command('View: Close All Editor Groups');
+    await workbench.openFile('method.syncline');
+    await workbench.putCursorBehind('doubled', { line: 'optimizer doubled' });
+    await until('the action is offered', async (nTries) => {
+      const action = page.locator('.action-widget', { hasText: 'Add a test of' });
+      if (!(await action.isVisible())) await page.keyboard.press('Control+Shift+R');
+      return comesUp(action, nTries);
+    });
+    await page.keyboard.press('Enter');
+    const choice = (text: RegExp) => page.locator('.quick-input-list .label-name', { hasText: text });
+    await choice(/exact minimum/).click();
+    await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+    await choice(/^sgd$/).waitFor();
+    await workbench.shoot('project-5-test-choices');
+    await choice(/^sgd$/).click();
+    await line(/Unequal\sworkers\sreach/).waitFor();
+    await page.locator('.testing-run-glyph').first().waitFor();
+    await workbench.command('Test: Run Tests in Current File');
+    await status('5/6 claims hold');
+    await workbench.shoot('project-6-added-test');
   });
 });
