@@ -53,7 +53,7 @@ export function answerRequests(
     const document = shared.workspace.LangiumDocuments.getDocument(address);
     return document ? numberAt(document, position, catalogs(document)) : null;
   });
-  connection.onRequest(ADD_TEST_REQUEST, async ({ uri, line, ...choices }: AddTestQuestion): Promise<AddTestAnswer> => {
+  connection.onRequest<AddTestAnswer, never>(ADD_TEST_REQUEST, async ({ uri, line, ...choices }: AddTestQuestion) => {
     flush();
     await shared.workspace.WorkspaceManager.ready;
     const address = URI.parse(uri);

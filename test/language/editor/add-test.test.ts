@@ -24,7 +24,7 @@ describeLong('an added test', () => {
   // docs/evidence/authoring.md explains these exceptions.
   const missed = ['local-wrong-point', 'prox-sign', 'feedback-forgets'];
   const serial = ['svrg', 'saga', 'page', 'reshuffling', 'fista'];
-  const unusual = ['fedAvg', 'elastic', 'contrast', ...serial];
+  const unusual = ['fedAvg', 'elastic', ...serial];
 
   for (const mistake of sampleGenerated(
     SILENT_MISTAKES.filter(({ name }) => !missed.includes(name)),
@@ -38,7 +38,8 @@ describeLong('an added test', () => {
   for (const method of IS_EXHAUSTIVE ? methodsOfExamples() : []) {
     it(`fits the example ${method.name}, or says why not`, async () => {
       const answer = await addTest(method);
-      if ('refusal' in answer) return assert.match(answer.refusal, /needs (the neurons|a kernel)|reads neither/);
+      if ('refusal' in answer)
+        return assert.match(answer.refusal, /needs (the neurons|a kernel|a value for `group`)|reads neither/);
       const { failed, issues } = await runAdded(method, answer.text);
       assert.deepEqual(
         issues.map((issue) => issue.split(':')[0]),
