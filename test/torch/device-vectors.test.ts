@@ -42,6 +42,7 @@ const FILE = [
     experiment([method, workers, `${rest}\nvary place = ["cpu", "mock"]`], `both${k}`, 'device: place'),
   ),
   ...inBothPlaces(['localSgd(0.3, period: 2)'], 'Until', 'until loss < 0.8 within 30 steps'),
+  ...inBothPlaces(['localSgd(0.3, period: 2)'], 'Interval', 'until loss < 0.8 every 29 steps within 90 s'),
   'optimizer broken { x = x - log(gradient) }',
   ...inBothPlaces(['broken'], 'Broken'),
   experiment(['sgd(0.1)', 'aggregator: krum(0)'], 'uncovered', PLACES.device, 'for 1 steps'),
@@ -113,6 +114,11 @@ describe('vectors on a device', () => {
   it('reach a loss in the same step', () => {
     assertSameRun(summaryOf('hostUntil'), summaryOf('deviceUntil'));
     assert.ok(Number(summaryOf('deviceUntil').metrics.steps) < 30);
+  });
+
+  it('test a target at the first average after its interval', () => {
+    assertSameRun(summaryOf('hostInterval'), summaryOf('deviceInterval'));
+    assert.equal(summaryOf('deviceInterval').metrics.steps, 30);
   });
 
   it('give the results of the host on the CPU, which processes 366,603 weights in several chunks', () => {

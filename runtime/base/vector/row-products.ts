@@ -19,8 +19,9 @@ export type StoredMatrix = Float64Array | SparseRows;
 const MAX_RESIDENT_ENTRIES = 4_000_000;
 /** Multiplications of one product below which copying its vectors takes longer than the kernels save. */
 const MIN_KERNEL_WORK = 300;
-/** Multiplications before the matrix is copied for the kernels, so that short runs do not pay for it. */
-const WARM_UP_WORK = 1e7;
+/** Multiplications, and further passes over the matrix, before it is copied for the kernels, so that short runs do not pay for it. */
+const WARM_UP_WORK = 1e6;
+const WARM_UP_PASSES = 2;
 /** Bytes of a sparse entry in the kernels: its value and an address. */
 const ENTRY = 12;
 
@@ -34,7 +35,8 @@ export function createRowProducts(matrix: StoredMatrix, nRows: number, width: nu
     const work = (count * nEntries) / nRows;
     if (count > nRows || !(work >= MIN_KERNEL_WORK + 2 * width)) return plain;
     totalWork += work;
-    if (totalWork > WARM_UP_WORK) kernels ??= kernelRowProducts(matrix, nRows, width) ?? plain;
+    if (totalWork > WARM_UP_WORK + WARM_UP_PASSES * nEntries)
+      kernels ??= kernelRowProducts(matrix, nRows, width) ?? plain;
     return kernels ?? plain;
   }
   return {

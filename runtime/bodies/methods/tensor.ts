@@ -95,7 +95,8 @@ export function copyInto(target: Tensor, source: Tensor): Tensor {
 /** The shape of a result by component. A single row or column is repeated to fit the other operands. */
 export function commonShape(operands: readonly Shape[]): Shape {
   let shape = operands[0];
-  for (const other of operands) {
+  for (let k = 1; k < operands.length; k++) {
+    const other = operands[k];
     if (haveSameShape(shape, other)) continue;
     const fits = (a: number, b: number): boolean => a === b || a === 1 || b === 1;
     if (!fits(shape.rows, other.rows) || !fits(shape.columns, other.columns)) {

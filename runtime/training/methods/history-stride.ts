@@ -18,15 +18,16 @@ export function historyStride(facts: ProblemFacts, nWorkers: number, nSteps: num
   return Math.ceil(nSteps / Math.max(FEWEST_SAMPLES, Math.min(MOST_SAMPLES - 1, affordable)));
 }
 
-/** Multiplications of a history that is not worth thinning. */
+/** A history is not worth thinning below these multiplications, plus this share of the work of the gradients. */
 const NEGLIGIBLE_WORK = 5e5;
+const NEGLIGIBLE_SHARE = 0.02;
 
 /** Whether the samples at `stride` exceed their share of the run, because `historyWork` ignores the size of the data. */
 export function areSamplesCostly(facts: ProblemFacts, nWorkers: number, nSteps: number, stride: number): boolean {
   const { dimension, gradientWork = dimension, measureWork = gradientWork, measuredWorkers = nWorkers } = facts;
   if (facts.historyWork === undefined || !facts.selectsSamples) return false;
   const perSample = measureWork * (facts.measuresEachWorker ? Math.min(nWorkers, measuredWorkers) : 1);
-  return (nSteps / stride) * perSample > NEGLIGIBLE_WORK + (nSteps * gradientWork * nWorkers) / STEPS_PER_SAMPLE;
+  return (nSteps / stride) * perSample > NEGLIGIBLE_WORK + NEGLIGIBLE_SHARE * nSteps * gradientWork * nWorkers;
 }
 
 /** Whether a run with this `course` in its spec stores only the samples that verdicts read. */

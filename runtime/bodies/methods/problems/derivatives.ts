@@ -6,8 +6,8 @@ export const CONSTANTS = [0, 1, 2] as const;
 
 /** The derivatives of `max(a, b)` and `min(a, b)`, without a list of arguments for each component. */
 const SELECTED: readonly Operation[] = [
-  { name: 'is first', apply: (y, a, b) => +(a === y) & +(b !== y) },
-  { name: 'is second', apply: (y, _, b) => +(b === y) },
+  { name: 'is first', apply: (y, a, b) => Number(a === y && b !== y) },
+  { name: 'is second', apply: (y, _, b) => Number(b === y) },
 ];
 
 /** `nNumbers`: those of the formula. `value` stands for its result. Returns `undefined` where the derivative is 0. */

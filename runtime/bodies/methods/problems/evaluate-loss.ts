@@ -77,7 +77,8 @@ export function createLossCompiler(machine: Machine): (block: Block, constants?:
     /** One for each combination of tensors and numbers that `reads` have had. */
     const variants: { readonly areTensors: readonly boolean[]; readonly compute: Compute }[] = [];
     return (tape) => {
-      for (const { areTensors, compute } of variants) {
+      for (let index = 0; index < variants.length; index++) {
+        const { areTensors, compute } = variants[index];
         let k = 0;
         while (k < slots.length && hasTensor(frame[slots[k]]) === areTensors[k]) k++;
         if (k === slots.length) return compute(tape);
@@ -134,9 +135,14 @@ export function createLossCompiler(machine: Machine): (block: Block, constants?:
     if (word.selectsItem && args.length === 2)
       return () => itemOf(frame[first] as Tensor[], asTensor(frame[second]).data[0]);
     const arePlain = args.map(({ form }) => form === 'plain');
-    const isScalar = (value: unknown, k: number): value is Tensor => arePlain[k] && isTensor(value);
-    const unwrapped = (given: readonly unknown[]): readonly unknown[] =>
-      given.some(isScalar) ? given.map((value, k) => (isScalar(value, k) ? value.data[0] : value)) : given;
+    function unwrapped(given: readonly unknown[]): readonly unknown[] {
+      let values = given;
+      for (let k = 0; k < given.length; k++) {
+        const value = given[k];
+        if (arePlain[k] && isTensor(value)) values = values.with(k, value.data[0]);
+      }
+      return values;
+    }
     const backward: Backward = (result, by, given) => {
       const into = new Array<Float64Array | undefined>(given.length);
       for (let k = 0; k < given.length; k++) into[k] = gradientOf(given[k])?.data;

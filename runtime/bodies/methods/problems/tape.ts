@@ -1,8 +1,17 @@
 /** Records how values follow from the weights of a problem, and carries the gradient of the loss back through them. */
 import type { Expr } from '../../../api/expr.ts';
-import { type ByComponent, byComponent } from '../loops/by-component.ts';
-import { applied, type Formula, type Split, splitFormula } from '../loops/formula.ts';
-import { commonShape, createTensor, reshape, type Shape, stridesOf, type Tensor, tensorOn } from '../tensor.ts';
+import { arrayLoop } from '../loops/by-component.ts';
+import { applied, type Formula, type Loop, type Split, splitFormula } from '../loops/formula.ts';
+import {
+  commonShape,
+  createTensor,
+  repeatInto,
+  reshape,
+  type Shape,
+  stridesOf,
+  type Tensor,
+  tensorOn,
+} from '../tensor.ts';
 import { CONSTANTS, derivativeOf } from './derivatives.ts';
 
 /** Adds the gradient by `result` to the gradients by its operands. */
@@ -89,7 +98,7 @@ export class Tape {
   record(result: Tensor, backward: Backward, operands: readonly unknown[], numbers: readonly number[] = NONE): void {
     const node = result as Node;
     resize(node.gradientStorage, node);
-    setToZero(node.gradientStorage.data);
+    fill(node.gradientStorage.data, 0);
     node.gradient = node.gradientStorage;
     node.backward = backward;
     node.operands = operands;
@@ -98,7 +107,8 @@ export class Tape {
 
   /** Carries the gradient of `loss` back to the weights. */
   rewind(loss: unknown): void {
-    gradientOf(loss)?.data.fill(1);
+    const byLoss = gradientOf(loss);
+    if (byLoss) fill(byLoss.data, 1);
     for (let k = this.nUsed - 1; k >= 0; k--) {
       const node = this.nodes[k];
       if (node.gradient) node.backward?.(node, node.gradient, node.operands, node.numbers);
@@ -106,10 +116,10 @@ export class Tape {
   }
 }
 
-/** `fill` leaves compiled code, which is slow for the many scalars of a loss. */
-function setToZero(values: Float64Array): void {
-  if (values.length === 1) values[0] = 0;
-  else values.fill(0);
+/** The method `fill` leaves compiled code, which is slow for the many scalars of a loss. */
+function fill(values: Float64Array, value: number): void {
+  if (values.length === 1) values[0] = value;
+  else values.fill(value);
 }
 
 export interface Differentiable extends Omit<Split, 'formula'> {
@@ -120,14 +130,21 @@ export interface Differentiable extends Omit<Split, 'formula'> {
 /** `isLossOnly`: whether no derivative reads the result. */
 export function differentiable(expr: Expr, isVector: (name: string) => boolean, isLossOnly = false): Differentiable {
   const { formula, vectors, numbers } = splitFormula(expr, isVector);
-  const forward = byComponent(formula);
+  const forward = arrayLoop(formula);
   const n = vectors.length;
   const term = createTensor();
   const all = Float64Array.of(...numbers.map(() => 0), ...CONSTANTS);
-  const withConstants = (given: readonly number[]): Float64Array => {
+  /** The operands, the gradient by the result, the result, and the gradient by an operand. */
+  const arrays: Float64Array[] = [];
+  const repeated = vectors.map(createTensor);
+
+  function load(result: Tensor, operands: readonly Tensor[], given: readonly number[]): void {
     for (let k = 0; k < given.length; k++) all[k] = given[k];
-    return all;
-  };
+    for (let k = 0; k < n; k++) {
+      const { data } = operands[k];
+      arrays[k] = data.length === result.data.length ? data : repeatInto(repeated[k], operands[k], result);
+    }
+  }
 
   /** `value` stands for the result in the derivatives. */
   function backwardWith(value: Formula): Backward {
@@ -135,27 +152,23 @@ export function differentiable(expr: Expr, isVector: (name: string) => boolean, 
       const derivative = derivativeOf(formula, k, numbers.length, value);
       return derivative && applied('chainRule', { vector: n }, derivative);
     });
-    const writing: ByComponent[] = [];
-    const adding: ByComponent[] = [];
-    /** The operands, the gradient by the result, the result, and the sum. */
-    const inputs: Tensor[] = [];
+    const writing: Loop[] = [];
+    const adding: Loop[] = [];
     return (result, by, operands, given) => {
-      for (let k = 0; k < n; k++) inputs[k] = operands[k] as Tensor;
-      inputs[n] = by;
-      inputs[n + 1] = result;
-      withConstants(given);
+      load(result, operands as readonly Tensor[], given);
+      arrays[n] = by.data;
+      arrays[n + 1] = result.data;
       for (let k = 0; k < n; k++) {
         const into = gradientOf(operands[k]);
         const product = products[k];
         if (!into || !product) continue;
         if (into.data.length === by.data.length) {
-          inputs[n + 2] = into;
-          adding[k] ??= byComponent(applied('+', { vector: n + 2 }, product));
-          adding[k](into, inputs, all);
+          arrays[n + 2] = into.data;
+          adding[k] ??= arrayLoop(applied('+', { vector: n + 2 }, product));
+          adding[k](into.data, arrays, all);
         } else {
-          inputs[n + 2] = by;
-          writing[k] ??= byComponent(product);
-          writing[k](term, inputs, all);
+          writing[k] ??= arrayLoop(product);
+          writing[k](reshape(term, by.rows, by.columns), arrays, all);
           addRepeated(into.data, into, term);
         }
       }
@@ -170,8 +183,11 @@ export function differentiable(expr: Expr, isVector: (name: string) => boolean, 
     apply(operands, given, tape) {
       const out = tape.allocate(commonShape(operands));
       const isSkipped = isLossOnly && tape.skipsLoss;
-      if (isSkipped) setToZero(out.data);
-      else forward(out, operands, withConstants(given));
+      if (isSkipped) fill(out.data, 0);
+      else {
+        load(out, operands, given);
+        forward(out.data, arrays, all);
+      }
       if (operands.some(dependsOnWeights)) tape.record(out, isSkipped ? recomputing : reading, operands, given);
       return out;
     },
