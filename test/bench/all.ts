@@ -1,16 +1,16 @@
 /**
- * Runs all benchmarks, or the named files: `npm run bench -- [NAME...]`, such as `npm run bench -- commands run`. Exits with 1 after an error or
- * a regression beyond the noise. Goals that are not reached are only listed. `--figures` measures once what `docs/evidence/speed.md` quotes,
- * and fails only after an error.
+ * `npm run bench -- [NAME...]` runs benchmarks in turn in the working tree and in the previous release, and exits with 1
+ * after an error or a regression. Missed goals are listed. CONTRIBUTING.md describes the options.
  */
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { type JudgedRow, judgeRepeated, ROWS_VARIABLE } from './goals.ts';
 import { onThisMachine } from './reference.ts';
+import { PREVIOUS_RELEASE, RELEASE_VARIABLE, releasedCheckout } from './released-build.ts';
+import { lineOf, ROWS_VARIABLE, type Row, spell } from './rows.ts';
+import { type JudgedRow, judge, type Pair } from './verdicts.ts';
 
 const FILES = [
   'language-server.ts',
@@ -29,12 +29,11 @@ const FILES = [
   'quick-runs.ts',
   'run.ts',
   'watching.ts',
-  'seed-curves.ts',
+  'whole-runs.ts',
   'clock-cost.ts',
   'studies.ts',
   'stored-runs.ts',
   'bodies.ts',
-  'written-algorithms.ts',
   'networks.ts',
   'network-steps.ts',
   'torch-model.ts',
@@ -43,86 +42,99 @@ const FILES = [
   'exported-steps.ts',
   'data-files.ts',
   'linear-problems.ts',
-  'engines.ts',
   'bound.ts',
   'searches.ts',
   'estimates.ts',
   'best.ts',
 ];
 
-/** The files that `docs/evidence/speed.md` quotes, with their arguments. */
-const FIGURES: Readonly<Record<string, readonly string[]>> = {
-  'commands.ts': [],
-  'sweeps.ts': [],
-  'stored-runs.ts': [],
-  'large-schedules.ts': [],
-  'written-algorithms.ts': [],
-  'engines.ts': [],
-  'studies.ts': [],
-  'seed-curves.ts': [],
-  'clock-cost.ts': ['unequal clients|idle worker'],
-  'bodies.ts': [],
-  'linear-problems.ts': [],
-  'data-files.ts': [],
-  'torch-model.ts': [],
-  'torch-processes.ts': [],
-  'device-vectors.ts': [],
-  'server-start.ts': [],
-  'keystrokes.ts': [],
-  'open-file.ts': [],
-  'large-projects.ts': [],
-  'vscode.ts': [],
-  'estimates.ts': ['--examples'],
-};
+/** The files that have goals. */
+const WITH_GOALS = ['studies.ts', 'commands.ts', 'sweeps.ts', 'keystrokes.ts', 'large-projects.ts', 'vscode.ts'];
+/** The files that `docs/evidence/speed.md` quotes. */
+const FIGURES = [
+  ...WITH_GOALS,
+  'stored-runs.ts',
+  'large-schedules.ts',
+  'whole-runs.ts',
+  'bodies.ts',
+  'linear-problems.ts',
+  'data-files.ts',
+  'torch-model.ts',
+  'torch-processes.ts',
+  'device-vectors.ts',
+  'server-start.ts',
+  'open-file.ts',
+];
+/** All their rows have fixed limits. */
+const WITHOUT_RELEASE = ['authoring.ts', 'best.ts', 'estimates.ts'];
+/** A single pair cannot tell a regression from noise. */
+const PAIRS_FOR_REGRESSION = 3;
 
-const { values, positionals } = parseArgs({ options: { figures: { type: 'boolean' } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: {
+    goals: { type: 'boolean' },
+    figures: { type: 'boolean' },
+    pairs: { type: 'string', default: '1' },
+    rows: { type: 'string' },
+  },
+  allowPositionals: true,
+});
 const named = positionals.map((name) => name.replace(/(\.ts)?$/, '.ts'));
 const unknown = named.find((file) => !FILES.includes(file));
 if (unknown) throw new Error(`expected one of ${FILES.join(', ')}, found ${unknown}`);
 
 const ROWS = path.resolve('out/bench-rows.jsonl');
 mkdirSync(path.dirname(ROWS), { recursive: true });
+const release = values.goals || values.figures ? undefined : releasedCheckout();
+const failed = new Set<string>();
 
-console.log(`The reference computation takes ${onThisMachine(1).toFixed(2)} times its nominal time.`);
-const failed: string[] = [];
-
-function measure(file: string): readonly JudgedRow[] {
+function measure(file: string, checkout?: string): readonly Row[] {
   writeFileSync(ROWS, '');
-  const script = fileURLToPath(new URL(file, import.meta.url));
-  const start = performance.now();
-  const env = { ...process.env, [ROWS_VARIABLE]: ROWS };
-  const args = (values.figures && FIGURES[file]) || [];
-  const { status } = spawnSync(process.execPath, [...process.execArgv, script, ...args], { stdio: 'inherit', env });
-  console.log(`(${file}: ${Math.round((performance.now() - start) / 1000)} s)\n`);
-  if (status !== 0) failed.push(file);
-  return readFileSync(ROWS, 'utf8')
-    .split('\n')
-    .filter(Boolean)
-    .map((line) => JSON.parse(line));
+  const env = { ...process.env, [ROWS_VARIABLE]: ROWS, ...(checkout && { [RELEASE_VARIABLE]: '1' }) };
+  const args = [...process.execArgv, `test/bench/${file}`, ...(values.rows ? [values.rows] : [])];
+  const output = checkout ? 'ignore' : 'inherit';
+  const { status } = spawnSync(process.execPath, args, { cwd: checkout, stdio: ['ignore', output, 'inherit'], env });
+  if (status !== 0) failed.add(checkout ? `${file} in ${PREVIOUS_RELEASE.version}` : file);
+  const lines = readFileSync(ROWS, 'utf8').split('\n').filter(Boolean);
+  return lines.map((line) => JSON.parse(line));
 }
 
-/** A single measurement cannot tell a regression from noise. */
-const isRegression = ({ verdict }: JudgedRow): boolean => !values.figures && verdict === 'MISSED';
+function judgeFile(file: string): readonly JudgedRow[] {
+  const isCompared = release !== undefined && !WITHOUT_RELEASE.includes(file);
+  const measurePair = (): Pair => ({ before: isCompared ? measure(file, release) : [], now: measure(file) });
+  const pairs = Array.from({ length: Number(values.pairs) }, measurePair);
+  if (isCompared && judge(pairs).some(({ isRegression }) => isRegression)) {
+    while (pairs.length < PAIRS_FOR_REGRESSION) pairs.push(measurePair());
+  }
+  return judge(pairs);
+}
 
-const allFiles = values.figures ? Object.keys(FIGURES) : FILES;
-const rows = (named.length > 0 ? named : allFiles).flatMap((file) => {
-  const first = measure(file);
-  if (failed.includes(file) || !first.some(isRegression)) return first;
-  console.log(`${file} may have a regression; it runs twice more to measure the noise.`);
-  const runs = [first, measure(file), measure(file)];
-  return first.map((row, i) =>
-    isRegression(row)
-      ? judgeRepeated(
-          row.name,
-          runs.map((run) => run[i]?.ratio ?? Number.NaN),
-        )
-      : row,
-  );
+function print(row: JudgedRow): void {
+  const { previous, unit, goal, missesGoal, isRegression } = row;
+  const ofGoal = missesGoal ? 'MISSED' : 'met';
+  const verdict = isRegression ? 'WORSE' : goal === undefined ? '' : ofGoal;
+  const compared =
+    previous && `${previous.ratio.toFixed(2)} times ${spell(previous.value, unit)} in ${PREVIOUS_RELEASE.version}`;
+  console.log(verdict.padEnd(8) + lineOf({ ...row, remark: [compared, row.remark].filter(Boolean).join('; ') }));
+}
+
+console.log(`The reference computation takes ${onThisMachine(1).toFixed(2)} times its nominal time.`);
+const selected = (values.goals && WITH_GOALS) || (values.figures && FIGURES) || FILES;
+const rows = (named.length > 0 ? named : selected).flatMap((file) => {
+  console.log(`\n${file}`);
+  const judged = judgeFile(file);
+  judged.forEach(print);
+  return judged;
 });
 writeFileSync(ROWS, rows.map((row) => `${JSON.stringify(row)}\n`).join(''));
-const unmet = rows.filter(({ verdict }) => verdict !== 'met');
-console.log(`${rows.length - unmet.length} of ${rows.length} goals are met.`);
-for (const { name, ratio, verdict } of unmet)
-  console.log(`${verdict.padEnd(9)}${name}${ratio ? `: ${ratio.toFixed(2)} times its goal` : ''}`);
-if (failed.length > 0) console.log(`Errors in ${failed.join(', ')}.`);
-process.exitCode = failed.length > 0 || rows.some(isRegression) ? 1 : 0;
+
+const goals = rows.filter(({ goal }) => goal !== undefined);
+const missed = goals.filter(({ missesGoal }) => missesGoal);
+console.log(`\n${goals.length - missed.length} of ${goals.length} goals are met.`);
+missed.forEach(print);
+const limited = rows.filter(({ previous, limit }) => previous !== undefined || limit !== undefined);
+const regressions = limited.filter(({ isRegression }) => isRegression);
+console.log(`${limited.length - regressions.length} of ${limited.length} rows are within their limits.`);
+regressions.forEach(print);
+if (failed.size > 0) console.log(`Errors in ${[...failed].join(', ')}.`);
+process.exitCode = failed.size > 0 || regressions.length > 0 ? 1 : 0;

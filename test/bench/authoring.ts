@@ -8,7 +8,7 @@ import { startEditor } from '../authoring/editor.ts';
 import { GOALS, tally } from '../authoring/goals.ts';
 import { mistakes } from '../authoring/mistakes.ts';
 import { placesIn, precision, samplePlaces, typing } from '../authoring/typing.ts';
-import { judge } from './goals.ts';
+import { report } from './rows.ts';
 
 const { values } = parseArgs({
   options: {
@@ -27,20 +27,11 @@ const cases = [
 ];
 editor.close();
 
-const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
-const print = (name: string, cells: readonly string[]): void =>
-  console.log(name.padEnd(48) + cells.map((cell) => cell.padStart(10)).join(''));
-
-print(`${sources.length} texts, seed ${seed}`, ['cases', 'share', 'goal']);
-for (const [measure, { title, atLeast, atMost = 0 }] of GOALS) {
+console.log(`${sources.length} texts, seed ${seed}`);
+for (const [measure, { title }] of GOALS) {
   const { all, bad, allowed } = tally(cases, measure);
-  const share = all.filter((one) => one[measure]).length / all.length;
-  print(title, [
-    String(all.length),
-    percent(share),
-    percent(atLeast ?? atMost),
-    judge(title, bad.length / all.length / allowed),
-  ]);
+  const remark = `true in ${all.filter((one) => one[measure]).length} of ${all.length} cases`;
+  report(`${title}: bad cases`, (100 * bad.length) / all.length, '%', { limit: 100 * allowed, remark });
   if (values.cases) for (const { group, description } of bad) console.log(`  ${group}: ${description.trim()}`);
 }
 if (editor.errors.length > 0) throw new Error(editor.errors.join('\n'));

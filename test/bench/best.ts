@@ -1,12 +1,12 @@
 /**
  * How much faster than `best` an algorithm can be with other numbers, such as chunks or channels: `node --import tsx test/bench/best.ts`.
- * The goal is at most 3 %.
+ * The limit is 3 %.
  */
 import { createExperimentRun } from '../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { hasDefaults } from '../../runtime/sdk/testing/with-defaults.ts';
 import { analyze } from '../language/marks.ts';
-import { judge } from './goals.ts';
+import { report } from './rows.ts';
 
 const MOST_GAIN = 0.03;
 const LINK = 'bandwidth: 16 GB/s, latency: 1 us';
@@ -56,4 +56,4 @@ for (const network of NETWORKS) {
 const most = Math.max(...gains);
 const nNear = gains.filter((gain) => gain <= 0.01).length;
 console.log(`best is within 1 % at ${nNear} of ${gains.length} points, and within ${(100 * most).toFixed(1)} % at all`);
-console.log(`goal ${100 * MOST_GAIN} %: ${judge('best against tuned algorithms', most / MOST_GAIN)}`);
+report('gain of tuned algorithms over best', 100 * most, '%', { limit: 100 * MOST_GAIN });

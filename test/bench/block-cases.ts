@@ -1,6 +1,6 @@
 /**
- * Block coordinate geometric median descent: 20 workers, 10,000 dimensions, 100 steps with blocks of 10 %. The goal is the time of a NumPy
- * program with the same accuracy on the same machine; without NumPy, there is no goal.
+ * Block coordinate geometric median descent: 20 workers, 10,000 dimensions, 100 steps with blocks of 10 %. The peer is a NumPy
+ * program with the same accuracy on the same machine.
  */
 
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';

@@ -6,9 +6,9 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { buildSync } from 'esbuild';
 import { median } from 'simple-statistics';
-import { judge } from './goals.ts';
 import type { MeasuredBody } from './measure-bodies.ts';
 import { numpySeconds } from './numpy-seconds.ts';
+import { report } from './rows.ts';
 
 const BUNDLE = 'out/bench-bodies.cjs';
 
@@ -25,11 +25,6 @@ buildSync({
 const measure = (input: string): readonly MeasuredBody[] =>
   JSON.parse(execFileSync(process.execPath, [BUNDLE], { input, encoding: 'utf8' }));
 
-function report(name: string, ratio: number, most: number, details: string): void {
-  const verdict = judge(name, ratio / most).padEnd(6);
-  console.log(`${name.padEnd(52)}${ratio.toFixed(2).padStart(6)}  goal ${most.toFixed(1)}  ${verdict}  ${details}`);
-}
-
 // The first run only compiles the interpreter.
 const [, ...runs] = measure(readFileSync('test/bench/bodies.syncline', 'utf8'));
 // Estimates are for one machine, so its speed relative to this one is taken out.
@@ -40,18 +35,13 @@ console.log(
 for (const { name, estimated, measured } of runs) {
   const ratio = (slowdown * estimated) / measured;
   const details = `estimated ${estimated.toFixed(2)} s, measured ${measured.toFixed(2)} s`;
-  report(`error of the estimate, ${name}`, Math.max(ratio, 1 / ratio), 3, details);
+  report(`error of the estimate, ${name}`, Math.max(ratio, 1 / ratio), 'times', { remark: details });
 }
 
 const particles = (n: number): string =>
   `experiment of${n} { train gaussianMixture with steinParticles(0.1, 0.5) across workers(${n}) for 1 steps }`;
 const [few, many] = measure([1024, 2048].map(particles).join('\n'));
-report(
-  'written SVGD, memory for twice the particles',
-  many.peak / few.peak,
-  2,
-  `${few.peak.toFixed(0)} and ${many.peak.toFixed(0)} MB`,
-);
+report('written SVGD, memory for twice the particles', many.peak / few.peak, 'times', { limit: 2 });
 
 const STEPS = 3;
 const [{ measured }] = measure(`
@@ -60,7 +50,6 @@ const [{ measured }] = measure(`
     x = x + sum(eigenvectors(m, 8))
   }
   experiment e { train quadratic with leading for ${STEPS} steps }`);
-const [seconds, ofNumpy] = [measured / STEPS, numpySeconds('eigenvectors-numpy.py')];
-const name = '8 of 1,000 eigenvectors, relative to all with NumPy';
-if (ofNumpy) report(name, seconds / ofNumpy, 3, `${seconds.toFixed(2)} s, NumPy ${ofNumpy.toFixed(2)} s`);
-else console.log(`${name}: ${seconds.toFixed(2)} s; ${judge(name, undefined)}, because NumPy is not installed`);
+report('8 of 1,000 eigenvectors', measured / STEPS, 's', {
+  peers: { 'NumPy, for all': numpySeconds('eigenvectors-numpy.py') },
+});

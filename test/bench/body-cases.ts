@@ -51,7 +51,7 @@ const PAIRS: readonly Pair[] = [
 
 const SMALL = 'quadratic([1, 2, 4, 8], noise: 0.1)';
 
-/** On vectors of a few components, the time is that of the statements. There is no goal for it. */
+/** On vectors of a few components, the time is that of the statements. */
 const SMALL_PAIRS: readonly Pair[] = [
   ['adam', 'moments', '(lr: 0.001) for 50000 steps', SMALL],
   ['diloco', 'outerSteps', `(adam(lr: 0.001), momentum(lr: 0.7), period: 8) ${RING} using ring for 10000 steps`, SMALL],
@@ -76,16 +76,15 @@ function training(line: string): Case['prepare'] {
 /** The particles of a text are its workers. */
 const withWorkers = (rest: string): string => rest.replace(/, particles: (\d+)\)/, ') across workers($1)');
 
-const casesOf = ([builtIn, written, rest, problem = 'wide']: Pair, size: string, timesPrevious?: number): Case[] => [
+const casesOf = ([builtIn, written, rest, problem = 'wide']: Pair, size: string): Case[] => [
   { name: `${builtIn}${size}, built in`, prepare: training(`train ${problem} with ${builtIn}${rest}`) },
   {
     name: `${builtIn}${size}, written in the language`,
-    timesPrevious,
     prepare: training(`train ${problem} with ${written}${withWorkers(rest)}`),
   },
 ];
 
 export const BODY_CASES: readonly Case[] = [
-  ...PAIRS.flatMap((pair) => casesOf(pair, '', 1.5)),
+  ...PAIRS.flatMap((pair) => casesOf(pair, '')),
   ...SMALL_PAIRS.flatMap((pair) => casesOf(pair, ', small')),
 ];

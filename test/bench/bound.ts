@@ -6,11 +6,9 @@ import { createExperimentRun } from '../../runtime/operations/experiment-run.ts'
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { plainTopology, randomCabling } from '../conformance/random-networks.ts';
 import { anyExperimentOf } from '../language/experiment-of.ts';
-import { judge } from './goals.ts';
-import { onThisMachine } from './reference.ts';
+import { report } from './rows.ts';
 
 const LEAST_SHARE = 0.97;
-const MOST_SECONDS = 10;
 
 const DECLARED = `
 topology twoSwitches(nodes: count) {
@@ -75,9 +73,6 @@ const NETWORKS: readonly (readonly [name: string, topology: string, algorithm?: 
   ['64 x 8 A100', 'twoSwitches(64)'],
 ];
 
-const row = (cells: readonly string[]): string =>
-  cells.map((cell, i) => (i === 0 ? cell.padEnd(24) : cell.padStart(15))).join('');
-
 /** The shares of the bound, and the processor time in s of the slowest collective. */
 async function measure(declared: string, rest: string): Promise<{ shares: number[]; seconds: number }> {
   const shares: number[] = [];
@@ -99,14 +94,17 @@ async function measure(declared: string, rest: string): Promise<{ shares: number
 const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
 const isAsked = (name: string): boolean => process.argv.length === 2 || process.argv.slice(2).includes(name);
 
-console.log(row(['treePacking, 1 GiB', 'processor', 'all-gather', 'reduce-scatter', 'all-reduce', '']));
 for (const [name, topology, algorithm = 'treePacking'] of NETWORKS.filter(([name]) => isAsked(name))) {
   const { shares, seconds } = await measure(DECLARED, `1 GiB on ${topology} using ${algorithm}`);
-  const ratio = Math.max(LEAST_SHARE / Math.min(...shares), seconds / onThisMachine(MOST_SECONDS));
-  console.log(row([name, `${seconds.toFixed(2)} s`, ...shares.map(percent), judge(`bound on ${name}`, ratio)]));
+  const remark = `all-gather, reduce-scatter and all-reduce reach ${shares.map(percent).join(', ')}`;
+  report(`gap to the bound on ${name}`, 100 * (1 - Math.min(...shares)), '%', {
+    limit: 100 * (1 - LEAST_SHARE),
+    remark,
+  });
+  report(`${algorithm} on ${name}`, seconds, 's');
 }
 
-// No goal, and a minute.
+// No limit, and a minute.
 if (process.argv.includes('random')) {
   const least: number[] = [];
   for (let seed = 1000; seed < 1100; seed++) {

@@ -1,4 +1,4 @@
-/** The benchmarks and their goals. Each case prepares everything before the clock starts. */
+/** The benchmarks of `run.ts`. Each case prepares everything before the clock starts. */
 
 import path from 'node:path';
 import type { ParamValue } from '../../runtime/api/descriptor.ts';
@@ -49,17 +49,9 @@ import { TRAINING_CASES } from './training-cases.ts';
 
 export interface Case {
   readonly name: string;
-  readonly goal?: {
-    /** For the median of the runs, in seconds on the nominal machine; `reference.ts` makes it a ratio. */
-    readonly time: number;
-    /** Peak resident set in MB, in a separate process. */
-    readonly memory?: number;
-    /** Share of the bandwidth bound, for runs that return it. */
-    readonly efficiency?: number;
-  };
-  /** In the place of `goal`: the largest time, as a multiple of that of the case before. */
-  readonly timesPrevious?: number;
-  /** In the place of `goal`: measures another program, whose time is the goal; `undefined` if it is not installed. */
+  /** The share of the bandwidth bound that it must reach, for runs that return this share. */
+  readonly efficiency?: number;
+  /** Measures a NumPy program for the same work; `undefined` without NumPy. */
   readonly peerSeconds?: () => number | undefined;
   /** Reported times of other programs for the same work. */
   readonly others?: string;
@@ -213,24 +205,22 @@ function range(n: number): number[] {
 export const CASES: readonly Case[] = [
   {
     name: 'MultiTree trees, 16x16 torus',
-    goal: { time: 0.1 },
     others: 'the original 1,572 s, a plain set-based program 4 s',
     prepare: trees(16),
   },
-  { name: 'MultiTree trees, 32x32 torus', goal: { time: 3 }, prepare: trees(32) },
+  { name: 'MultiTree trees, 32x32 torus', prepare: trees(32) },
   {
     name: 'bucket, 8x8 torus, 64 MiB',
-    goal: { time: 0.5, efficiency: 0.97 },
+    efficiency: 0.97,
     prepare: efficiency('torus', 'bucket'),
   },
   {
     name: 'tree packing, 8x8 mesh, 64 MiB',
-    goal: { time: 5, efficiency: 0.97 },
+    efficiency: 0.97,
     prepare: efficiency('mesh', 'treePacking'),
   },
   {
     name: 'ring of 1,024: network, proof and engine',
-    goal: { time: 0.5, memory: 250 },
     others: 'ASTRA-sim 5 to 12 s, SimGrid 13.9 s',
     prepare: () => point('ring', { nodes: 1024 }, 'ring', { order: 'hamiltonian' }),
   },
@@ -246,25 +236,21 @@ export const CASES: readonly Case[] = [
   },
   {
     name: 'ring of 1,024: engine alone',
-    goal: { time: 0.3 },
     prepare: () => byOrbits('ring', { nodes: 1024 }, 'ring'),
   },
   { name: 'ring of 1,024: every message', prepare: () => largeRing().whole },
-  { name: '32x32 torus: bucket', goal: { time: 0.05 }, prepare: () => byOrbits('torus', { dims: [32, 32] }, 'bucket') },
+  { name: '32x32 torus: bucket', prepare: () => byOrbits('torus', { dims: [32, 32] }, 'bucket') },
   {
     name: '32x32 torus: ring x ring',
-    goal: { time: 0.05 },
     others: 'ASTRA-sim 0.70 s',
     prepare: () => byOrbits('torus', { dims: [32, 32] }, 'hierarchical'),
   },
   {
     name: '65,536 ranks, 3-D torus: bucket',
-    goal: { time: 10, memory: 2147 },
     prepare: () => point('torus', { dims: [64, 32, 32] }, 'bucket'),
   },
   {
     name: 'MultiTree on 8x8, packets, 256 KiB',
-    goal: { time: 0.1 },
     others: "the authors' simulator 70 to 85 s",
     prepare: packets(8, 256 * 1024, { flowControl: 'message' }),
   },
@@ -273,7 +259,7 @@ export const CASES: readonly Case[] = [
     others: "the authors' simulator 8.8 s",
     prepare: packets(4, 256 * 1024, { sharing: 'flit' }),
   },
-  { name: 'halving-doubling on 8x8, flow', goal: { time: 0.05 }, prepare: flows },
+  { name: 'halving-doubling on 8x8, flow', prepare: flows },
   ...PROOF_CASES,
   ...TRAINING_CASES,
   ...BODY_CASES,
@@ -287,7 +273,7 @@ export const CASES: readonly Case[] = [
   ...FILE_CASES,
   ...FABRIC_CASES,
   { name: 'ring of 16x16, 20 sizes', prepare: () => sweep },
-  { name: 'report of 10,000 points', goal: { time: 0.1 }, prepare: largeReport },
+  { name: 'report of 10,000 points', prepare: largeReport },
   { name: '40 training runs, in process', prepare: () => () => [...runExperiment(RUNS, builtinCatalog)].length },
   { name: '40 training runs, 2 workers', prepare: () => () => overWorkers(2) },
 ];

@@ -12,12 +12,11 @@ const asynchronous = bound(builtinCatalog.find('barrier', 'asynchronous')!, {});
 
 const LOOP_CASES: readonly Case[] = (
   [
-    ['64 workers, 10,000 steps', 1, 10_000, { count: 64, computeTime: 0.01 }],
-    ['1,000 asynchronous workers', 3, 100_000, { count: 1000, computeTime: exponential, barrier: asynchronous }],
-  ] as const satisfies readonly (readonly [string, number, number, Readonly<Record<string, BoundValue>>])[]
-).map(([name, time, steps, workers]) => ({
+    ['64 workers, 10,000 steps', 10_000, { count: 64, computeTime: 0.01 }],
+    ['1,000 asynchronous workers', 100_000, { count: 1000, computeTime: exponential, barrier: asynchronous }],
+  ] as const satisfies readonly (readonly [string, number, Readonly<Record<string, BoundValue>>])[]
+).map(([name, steps, workers]) => ({
   name,
-  goal: { time },
   work: { count: steps, unit: 'steps' },
   prepare: () => {
     const load = { links: [], busy: [], time: 0.001 };
@@ -58,7 +57,6 @@ const ROUND_CASES: readonly Case[] = [
   ['parameterServer', 'written'],
 ].map(([algorithm, rule]) => ({
   name: `100 of 1,000 unequal clients, ${algorithm}${rule === FED_AVG ? '' : ', written'}`,
-  goal: { time: 10 },
   work: { count: 1000, unit: 'rounds' },
   prepare: () => async () => {
     const line = `train quadratic([1, 4]) with rule across workers(1000, computeTime: 1 s, gradient: 10 MB)
@@ -69,7 +67,6 @@ const ROUND_CASES: readonly Case[] = [
 
 const PAIRS_CASE: Case = {
   name: 'AD-PSGD on 1,000 workers of one switch',
-  goal: { time: 6 },
   work: { count: 100_000, unit: 'exchanges' },
   prepare: () => async () => {
     const line = `train quadratic([1, 4]) with rule across workers(1000, computeTime: exponential(100 ms), gradient: 10 MB)
@@ -83,7 +80,6 @@ const REFUSAL_CASES: readonly Case[] = [
   ['period 1e9 with backup workers', 'localSgd(0.1, period: 1e9)', 'workers(4, barrier: backupWorkers(1))'],
 ].map(([name, rule, across]) => ({
   name: `refusal of ${name}`,
-  goal: { time: 1 },
   prepare: () => async () => {
     const pairs = 'optimizer pairs { x = (x + partner(x)) / 2 - 0.1 * gradient }';
     const run = trainEach(pairs, `train quadratic([1, 4]) with rule across ${across} for 20 steps`, [rule]);

@@ -1,11 +1,5 @@
-/**
- * Processor time and memory of the clock of a training, against version 0.5.0, whose messages did not share links:
- * `node --import tsx test/bench/clock-cost.ts [PATTERN]` measures the rows whose names match. Build first.
- */
-import path from 'node:path';
-import { type CommandCost, costOfRun } from './command-cost.ts';
-import { judge } from './goals.ts';
-import { releasedBuild } from './released-build.ts';
+import { type CommandCost, costOf } from './command-cost.ts';
+import { reportCost } from './rows.ts';
 
 const DECLARATIONS = `topology sites(k: count) {
   node h[k]
@@ -58,35 +52,21 @@ const unevenClients =
   (n, steps) =>
     `sgd(0.01) ${backups(n)} on clients(${n}) using ${algorithm} for ${steps} steps`;
 
-const released = releasedBuild('57547a43');
 const pattern = new RegExp(process.argv[2] ?? '');
 
-const costOf = (line: string, dist = path.resolve('dist')): CommandCost =>
-  costOfRun(dist, `${DECLARATIONS}\nexperiment e { train quadratic([1, 3], noise: 0.1) with ${line} }`);
+const costOfLine = (line: string): CommandCost =>
+  costOf(`${DECLARATIONS}\nexperiment e { train quadratic([1, 3], noise: 0.1) with ${line} }`);
 
-/** `measure` returns the text of the row, and the cost divided by its goal. */
-function row(name: string, measure: () => readonly [text: string, ratio: number | undefined]): void {
-  if (!pattern.test(name)) return;
-  const [text, ratio] = measure();
-  console.log(`${name}: ${text}: ${judge(name, ratio)}`);
+function measure(name: string, line: string): void {
+  if (pattern.test(name)) reportCost(name, costOfLine(line));
 }
 
-function againstRelease(name: string, line: string, goal: number, maxMegabytes = Infinity): void {
-  row(name, () => {
-    if (!released) return ['no release', undefined];
-    const before = costOf(line, released).seconds;
-    const { seconds, megabytes } = costOf(line);
-    const text = `${(seconds / before).toFixed(2)} times ${before.toFixed(2)} s, goal ${goal}; ${megabytes.toFixed(0)} MB`;
-    return [text, Math.max(seconds / before / goal, megabytes / maxMegabytes)];
-  });
-}
-
-againstRelease('100 rounds of 320 unequal clients', unevenClients('parameterServer')(320, 100), 2, 200);
+measure('100 rounds of 320 unequal clients', unevenClients('parameterServer')(320, 100));
 
 for (const [name, training] of Object.entries(TRAININGS)) {
-  againstRelease(`${name}, base`, training(32, 1000), 3);
-  againstRelease(`${name}, ten times the steps`, training(32, 10_000), 3);
-  againstRelease(`${name}, ten times the workers`, training(320, 1000), 3);
+  measure(`${name}, base`, training(32, 1000));
+  measure(`${name}, ten times the steps`, training(32, 10_000));
+  measure(`${name}, ten times the workers`, training(320, 1000));
 }
 
 for (const [name, training, steps] of [
@@ -94,15 +74,12 @@ for (const [name, training, steps] of [
   ['backup workers and two servers', unevenClients('parameterServer(2)'), 10],
   ['a deadline', TRAININGS['server, deadline, failures'], 100],
 ] as const) {
-  row(`from 320 to 3,200 workers with ${name}`, () => {
-    const [few, many] = [320, 3200].map((n) => costOf(training(n, steps + 1)).seconds - costOf(training(n, 1)).seconds);
-    return [`${(many / few).toFixed(1)} times ${few.toFixed(2)} s without start-up, goal 15`, many / few / 15];
-  });
+  measure(`3,200 workers with ${name}`, training(3200, steps));
 }
 
-row('memory of ten times the steps, with an idle worker', () => {
-  const [short, long] = [4000, 40_000].map(
-    (steps) => costOf(`idleServer ${team(16, FAILURES)} ${onSwitch(16)} using ring for ${steps} steps`).megabytes,
+for (const steps of [4000, 40_000]) {
+  measure(
+    `${steps} steps with an idle worker`,
+    `idleServer ${team(16, FAILURES)} ${onSwitch(16)} using ring for ${steps} steps`,
   );
-  return [`${(long / short).toFixed(2)} times ${short.toFixed(0)} MB, goal 1.2`, long / short / 1.2];
-});
+}

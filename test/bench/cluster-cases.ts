@@ -27,24 +27,20 @@ const ofNccl = (nodes: number): Case => ({
   prepare: () => runLines(allCollectives(nodes), 'time'),
 });
 
-const LARGE = { time: 5, memory: 500 };
-
 const LLAMA = 'pretrain llama3_405b with parallel(tensor: 8, pipeline: 16, zero: 2, recompute: all, batch: 2048)';
 
 export const CLUSTER_CASES: readonly Case[] = [
-  { ...ofNccl(16), goal: LARGE },
-  { ...ofNccl(2048), timesPrevious: 3 },
-  { ...ofNccl(16_384), goal: LARGE },
+  ofNccl(16),
+  ofNccl(2048),
+  ofNccl(16_384),
   ...['allreduce', 'allgather', 'alltoall'].map(
     (word): Case => ({
       name: `${word} by best on 131,072 GPUs`,
-      goal: LARGE,
       prepare: () => runLines([`${word} 1 GiB on h100(nodes: 16384) using best`], 'time'),
     }),
   ),
   {
     name: 'step of Llama 3 405B on 16,384 GPUs',
-    goal: LARGE,
     prepare: () => runLines([`${LLAMA} on h100(nodes: 2048)`], 'stepTime'),
   },
 ];

@@ -1,8 +1,10 @@
-/** Measures `syncline run` on a text, with all processes that it starts. */
+/** Measures a command on a text, with all processes that it starts. */
+
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { rootOf } from '../../runtime/host/cache/files.ts';
 
 export interface CommandCost {
   /** Processor time, of the command and its runner together. */
@@ -12,20 +14,25 @@ export interface CommandCost {
 }
 
 const REPORTER = `if (require('node:worker_threads').isMainThread) process.on('exit', () => {
-  const { userCPUTime, maxRSS } = process.resourceUsage();
-  require('node:fs').appendFileSync(process.env.USAGE, JSON.stringify([userCPUTime / 1e6, maxRSS / 1024]) + '\\n');
+  const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
+  require('node:fs').appendFileSync(process.env.USAGE, JSON.stringify([(userCPUTime + systemCPUTime) / 1e6, maxRSS / 1024]) + '\\n');
 });`;
 
-/** `dist`: the folder of the bundles. The cache of results is off. */
-export function costOfRun(dist: string, text: string, flags: readonly string[] = []): CommandCost {
+/** Compiled code is kept here between commands, as it is for users. */
+const CACHE = path.resolve('out/bench-cache');
+
+/** All points are computed. `data` is a folder with the files that the text reads. */
+export function costOf(text: string, command: readonly string[] = ['run'], data?: string): CommandCost {
   const folder = mkdtempSync(path.join(tmpdir(), 'command-cost-'));
   const [file, reporter, usage] = ['study.syncline', 'reporter.cjs', 'usage'].map((name) => path.join(folder, name));
   try {
+    rmSync(rootOf(CACHE), { recursive: true, force: true });
+    if (data) cpSync(data, folder, { recursive: true });
     writeFileSync(file, text);
     writeFileSync(reporter, REPORTER);
     const options = `--require ${JSON.stringify(reporter)}`;
-    const env = { ...process.env, SYNCLINE_CACHE: 'off', USAGE: usage, NODE_OPTIONS: options };
-    execFileSync(process.execPath, [path.join(dist, 'cli.cjs'), 'run', file, ...flags], { env, stdio: 'pipe' });
+    const env = { ...process.env, SYNCLINE_CACHE: CACHE, USAGE: usage, NODE_OPTIONS: options };
+    execFileSync(process.execPath, ['dist/cli.cjs', ...command, file], { env, stdio: 'pipe' });
     const processes = readFileSync(usage, 'utf8')
       .trim()
       .split('\n')

@@ -10,9 +10,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { median, sum } from 'simple-statistics';
-import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
-import { releasedBuild } from './released-build.ts';
+import { report } from './rows.ts';
 
 const RUNS = 3;
 /** For commands that take less than a second together with their peer. */
@@ -25,9 +24,9 @@ interface Row {
   /** Another command than `run` of these lines. */
   readonly args?: readonly string[];
   /** s on the nominal machine, or how many times as fast as the peer. */
-  readonly goal: number | { readonly speedup: number };
+  readonly goal?: number | { readonly speedup: number };
   /** A command for the same work, or an earlier measurement if it cannot be installed here. */
-  readonly peer: { readonly label: string; readonly command: readonly string[] } | string;
+  readonly peer?: { readonly label: string; readonly command: readonly string[] } | string;
 }
 
 const numpy = (script: string, ...args: readonly string[]) => ({
@@ -36,10 +35,6 @@ const numpy = (script: string, ...args: readonly string[]) => ({
 });
 const link = 'bandwidth: 16 GB/s, latency: 150 ns';
 
-const PEER = 'd8201ead';
-const released = releasedBuild(PEER);
-const releasedCommand = (args: readonly string[]): Row['peer'] =>
-  released ? { label: PEER, command: [process.execPath, `${released}/cli.cjs`, ...args] } : `${PEER} is skipped`;
 const PARTICLES = fileURLToPath(new URL('particles.syncline', import.meta.url));
 const PLAN = ['plan-training', 'llama3-8b', '--on', 'h100(8)'];
 
@@ -54,8 +49,6 @@ const ROWS: readonly Row[] = [
     name: 'plan-training, 8B on 64 GPUs',
     lines: '',
     args: PLAN,
-    goal: { speedup: 3 },
-    peer: releasedCommand(PLAN),
   },
   ...['h100', 'gb200'].map((machine): Row => {
     const args = ['run', fileURLToPath(new URL('best.syncline', import.meta.url)), `${machine}Pair`];
@@ -63,8 +56,6 @@ const ROWS: readonly Row[] = [
       name: `best for 1 GiB on ${machine}(2)`,
       lines: '',
       args,
-      goal: { speedup: 3 },
-      peer: releasedCommand(args),
     };
   }),
   {
@@ -82,33 +73,27 @@ const ROWS: readonly Row[] = [
   {
     name: '64x64 torus, halving and doubling',
     lines: `allreduce 64 MiB on torus(64, 64, ${link}) using halvingDoubling`,
-    goal: 2,
-    peer: '',
   },
   {
     name: 'async momentum PCA, 1e7 steps',
     lines: `train streamingPca(4, 3, 2, 1, start: eigenvector) with asyncMomentum(lr: 5e-4, momentum: 0.7, delay: 30) for 50_000 steps
   repeat 200`,
-    goal: { speedup: 3 },
     peer: numpy('training-numpy.py', 'gaussian', '200'),
   },
   {
     name: 'written SVGD, 1,024 particles',
     lines: '',
     args: ['run', PARTICLES, 'written'],
-    goal: { speedup: 1 / 5 },
     peer: { label: 'built in', command: [process.execPath, 'dist/cli.cjs', 'run', PARTICLES, 'builtIn'] },
   },
   {
     name: 'decentralized SGD, 64 workers',
     lines: `train quadratic(dimension: 100, noise: 0.1) with gossipSgd(lr: 0.05) on ring(64, bandwidth: 1 GB/s) for 10_000 steps`,
-    goal: { speedup: 2 },
     peer: numpy('gossip-sgd-numpy.py'),
   },
   {
     name: 'softmax regression, 16 workers',
     lines: `train softmaxRegression(digits, batch: 32) with sgd(lr: 0.1) across workers(16) for 3_000 steps`,
-    goal: { speedup: 1.5 },
     peer: numpy('softmax-numpy.py'),
   },
   {
@@ -119,13 +104,11 @@ const ROWS: readonly Row[] = [
   search b = 0.5 .. 0.999
   search e = 1e-9 .. 1 log
   minimize loss within 60 runs`,
-    goal: { speedup: 1 },
     peer: { ...numpy('search-optuna.py', '60'), label: 'Optuna' },
   },
   {
     name: 'accelerated gossip, 1e7 edges',
     lines: `train consensus with continuizedGossip(connectivity: 1.97e-7, resistance: 9999) on torus(100, 100, bandwidth: 1 GB/s) for 10_000_000 steps`,
-    goal: 1,
     peer: 'a loop in C++ 0.57 s (2.17 s here then)',
   },
 ];
@@ -159,32 +142,17 @@ function secondsInTurn(commands: readonly (readonly string[])[], cache: string):
   });
 }
 
-const spell = (seconds: number | undefined): string =>
-  seconds === undefined ? 'failed' : `${seconds.toFixed(seconds < 0.5 ? 3 : 2)} s`;
-
-function row(cells: readonly string[]): void {
-  const widths = [36, 10, 8, 6, 0];
-  console.log(
-    cells
-      .map((cell, i) => (i === 0 ? cell.padEnd(widths[i]) : cell.padStart(widths[i])))
-      .join('  ')
-      .trimEnd(),
-  );
-}
-
 const folder = mkdtempSync(path.join(tmpdir(), 'syncline-bench-'));
 const cache = path.join(folder, 'cache');
 try {
-  row(['whole command', 'processor', 'goal', '', 'others']);
   for (const { name, lines, args, goal, peer } of ROWS.filter((one) => one.name.includes(process.argv[2] ?? ''))) {
     const file = path.join(folder, 'bench.syncline');
     writeFileSync(file, `experiment bench {\n  ${lines}\n}\n`);
     const own = [process.execPath, 'dist/cli.cjs', ...(args ?? ['run', file])];
-    const [seconds, ofPeer] = secondsInTurn(typeof peer === 'string' ? [own] : [own, peer.command], cache);
-    const most = typeof goal === 'number' ? onThisMachine(goal) : ofPeer && ofPeer / goal.speedup;
-    const others = typeof peer === 'string' ? peer : `${peer.label} ${spell(ofPeer)}`;
-    const verdict = judge(name, seconds === undefined ? Number.NaN : most && seconds / most);
-    row([name, spell(seconds), most === undefined ? '' : spell(most), verdict, others]);
+    const [seconds, ofPeer] = secondsInTurn(typeof peer === 'object' ? [own, peer.command] : [own], cache);
+    const most = typeof goal === 'number' ? onThisMachine(goal) : goal && ofPeer && ofPeer / goal.speedup;
+    const others = typeof peer === 'object' ? { peers: { [peer.label]: ofPeer } } : { remark: peer };
+    report(name, seconds ?? Number.NaN, 's', { goal: most, ...others });
   }
 } finally {
   rmSync(folder, { recursive: true, force: true });

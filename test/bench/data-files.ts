@@ -7,13 +7,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { startEditor } from './editor-client.ts';
-import { judge } from './goals.ts';
-import { onThisMachine } from './reference.ts';
+import { report } from './rows.ts';
 
-/** s of processor time for `check`. */
-const CHECK_GOAL = 1;
-/** ms by which a key may take longer than with small data. */
-const KEY_GOAL = 10;
 const [CHECKS, KEYS] = [3, 15];
 
 const folder = mkdtempSync(path.join(tmpdir(), 'syncline-bench-'));
@@ -82,9 +77,6 @@ async function keyTime(problem: string): Promise<number> {
   return median(times);
 }
 
-const row = ([name, ...cells]: readonly string[]): void =>
-  console.log(name.padEnd(32) + cells.map((cell) => cell.padStart(10)).join(''));
-
 try {
   writeIdx('x.idx', [60_000, 28, 28]);
   writeIdx('y.idx', [60_000]);
@@ -92,14 +84,10 @@ try {
   mkdirSync(path.join(folder, 'texts'));
   for (let i = 0; i < 500; i++)
     writeFileSync(path.join(folder, 'texts', `${i}.txt`), 'a line of this text\n'.repeat(1000));
-  row(['a file with', 'check', 'goal', 'a key', 'goal', '']);
   for (const [name, [problem, small]] of Object.entries(PROBLEMS)) {
     const [check, key] = [median(Array.from({ length: CHECKS }, () => checkSeconds(problem))), await keyTime(problem)];
-    const plainKey = await keyTime(small);
-    const [checkGoal, keyGoal] = [onThisMachine(CHECK_GOAL), plainKey + onThisMachine(KEY_GOAL)];
-    const verdict = judge(name, Math.max(check / checkGoal, key / keyGoal));
-    const keys = [key, keyGoal].map((ms) => `${ms.toFixed(0)} ms`);
-    row([name, `${check.toFixed(2)} s`, `${checkGoal.toFixed(2)} s`, ...keys, verdict]);
+    report(`check with ${name}`, check, 's');
+    report(`a key with ${name}`, key, 'ms', { peers: { 'small data': await keyTime(small) } });
   }
 } finally {
   rmSync(folder, { recursive: true, force: true });

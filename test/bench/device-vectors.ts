@@ -9,7 +9,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { createTrustStore, trustFile } from '../../runtime/host/plugins/trust-store.ts';
 import { diloco } from '../../runtime/plugins/optimizers/diloco.ts';
-import { judge } from './goals.ts';
+import { report } from './rows.ts';
 
 interface Usage {
   readonly seconds: number;
@@ -18,17 +18,14 @@ interface Usage {
 }
 
 const PYTHON = process.env.SYNCLINE_PYTHON ?? 'python3';
-/** s per step */
-const NODE_GOAL = 0.02;
 /** As in `device-vectors.py`. The first round allocates the state, and the last step only starts a report. */
 const STEPS = 15;
 const MEASURED_STEPS = STEPS - 3;
 const ROUNDS = '(adam(1e-4), momentum(0.7, nesterov: true), period: 2)';
-/** The goals are multiples of the peer. */
 const ROWS = [
-  { name: 'Adam', method: 'adam(1e-4)', peer: 'adam', time: 1.25, memory: 1.5 },
-  { name: 'DiLoCo', method: `diloco${ROUNDS}`, peer: 'diloco', time: 1.25, memory: 1.5 },
-  { name: 'DiLoCo as a body', method: `outerSteps${ROUNDS}`, peer: 'diloco', memory: 2 },
+  { name: 'Adam', method: 'adam(1e-4)', peer: 'adam' },
+  { name: 'DiLoCo', method: `diloco${ROUNDS}`, peer: 'diloco' },
+  { name: 'DiLoCo as a body', method: `outerSteps${ROUNDS}`, peer: 'diloco' },
 ];
 
 async function compare(folder: string): Promise<void> {
@@ -53,8 +50,7 @@ async function compare(folder: string): Promise<void> {
     return { seconds: perStep('seconds'), node: perStep('node'), bytes: last.bytes };
   }
 
-  console.log(row('ResNet-18, batch 32, 4 workers', 'Syncline', 'torch.optim', 'goal'));
-  for (const { name, method, peer, time, memory } of ROWS) {
+  for (const { name, method, peer } of ROWS) {
     const experiment = `experiment e {
       train fromTorch("./device-vectors.py", measured: 2, vectors: device) with ${method} across workers(4) for ${STEPS} steps
       measure trace(every: ${STEPS})
@@ -64,22 +60,14 @@ async function compare(folder: string): Promise<void> {
       measure(process.execPath, path.resolve('dist/cli.cjs'), 'run', 'e.syncline'),
       measure(PYTHON, 'device-vectors.py', peer),
     ]);
-    report(`${name} on the device, s of Node per step`, own.node, undefined, NODE_GOAL);
-    report(`${name} on the device, s per step`, own.seconds, seconds, time && time * seconds);
-    report(`${name} on the device, GB`, own.bytes / 1e9, bytes / 1e9, (memory * bytes) / 1e9);
+    report(`${name} on the device, Node per step`, own.node, 's');
+    report(`${name} on the device, a step`, own.seconds, 's', { peers: { 'torch.optim': seconds } });
+    report(`${name} on the device, memory`, own.bytes / 1e6, 'MB', { peers: { 'torch.optim': bytes / 1e6 } });
   }
 }
 
 const firstCore = (): string =>
   /Cpus_allowed_list:\s*(\d+)/.exec(readFileSync('/proc/self/status', 'utf8'))?.[1] ?? '0';
-
-const row = (name: string, ...cells: string[]): string =>
-  name.padEnd(52) + cells.map((cell) => cell.padStart(12)).join('');
-
-function report(name: string, own: number, peer: number | undefined, goal: number | undefined): void {
-  const cells = [own, peer, goal].map((value) => value?.toFixed(3) ?? '');
-  console.log(row(name, ...cells, goal ? judge(name, own / goal) : ''));
-}
 
 if (process.platform === 'linux' && spawnSync(PYTHON, ['-c', 'import torch']).status === 0) {
   const folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'syncline-bench-')));
@@ -89,6 +77,5 @@ if (process.platform === 'linux' && spawnSync(PYTHON, ['-c', 'import torch']).st
     rmSync(folder, { recursive: true, force: true });
   }
 } else {
-  judge('vectors on the device', undefined);
   console.log('vectors on the device are skipped, because they need Linux and PyTorch; set SYNCLINE_PYTHON');
 }

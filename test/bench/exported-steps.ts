@@ -6,9 +6,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { judge } from './goals.ts';
+import { report } from './rows.ts';
 
-const GOAL = 1.2;
 const PYTHON = process.env.SYNCLINE_PYTHON ?? 'python3';
 const METHODS = {
   adam: { label: 'Adam', text: 'adam(lr: 0.001)' },
@@ -18,9 +17,6 @@ const METHODS = {
   },
 };
 
-const row = ([name, ...cells]: readonly string[]): string =>
-  `${name.padEnd(40)}${cells.map((cell) => cell.padStart(12)).join('')}`;
-
 function measure(folder: string): void {
   for (const [name, { text }] of Object.entries(METHODS)) {
     const input = `experiment timed { train quadratic([1]) with ${text} across workers(1) for 1 steps }`;
@@ -29,18 +25,9 @@ function measure(folder: string): void {
   }
   const output = execFileSync(PYTHON, ['test/bench/exported-steps.py', folder], { encoding: 'utf8' });
   const seconds = JSON.parse(output) as Record<string, readonly [exported: number, byHand: number]>;
-  console.log(row(['11 million weights, ms per step', 'exported', 'torch.optim', 'ratio', 'goal', '']));
   for (const [name, { label }] of Object.entries(METHODS)) {
-    const ratio = seconds[name][0] / seconds[name][1];
-    console.log(
-      row([
-        label,
-        ...seconds[name].map((time) => (1000 * time).toFixed(0)),
-        ratio.toFixed(2),
-        `${GOAL}`,
-        judge(`exported ${label}`, ratio / GOAL),
-      ]),
-    );
+    const [exported, byHand] = seconds[name];
+    report(`a step of exported ${label}`, 1000 * exported, 'ms', { peers: { 'torch.optim': 1000 * byHand } });
   }
 }
 
@@ -52,6 +39,5 @@ if (spawnSync(PYTHON, ['-c', 'import importlib.util as u, sys; sys.exit(not u.fi
     rmSync(folder, { recursive: true, force: true });
   }
 } else {
-  judge('exported optimizers', undefined);
   console.log('exported optimizers are skipped, because PyTorch was not found; set SYNCLINE_PYTHON');
 }

@@ -7,14 +7,13 @@ const podOf = (leaves: number, ranks: number): string =>
 
 const SCATTERED = `placed(${podOf(32, 32)}, [32 * (r mod 32) + r div 32 for r in 0 ..< 1024])`;
 
-const caseOf = (name: string, line: string, routes: string, time?: number): Case => ({
+const caseOf = (name: string, line: string, routes: string): Case => ({
   name,
-  ...(time && { goal: { time } }),
   prepare: () => runLines([`${line}\nroutes ${routes}`], 'time'),
 });
 
 export const FABRIC_CASES: readonly Case[] = [
-  caseOf('hashed all-to-all on 128 ranks', `alltoall 1 GiB on ${podOf(8, 16)} using direct`, 'ecmp', 2),
-  caseOf('hashed ring all-reduce on 1,024 ranks', `allreduce 1 GiB on ${podOf(32, 32)} using ring`, 'ecmp', 5),
+  caseOf('hashed all-to-all on 128 ranks', `alltoall 1 GiB on ${podOf(8, 16)} using direct`, 'ecmp'),
+  caseOf('hashed ring all-reduce on 1,024 ranks', `allreduce 1 GiB on ${podOf(32, 32)} using ring`, 'ecmp'),
   caseOf('the same with every message across the spines', `allreduce 1 GiB on ${SCATTERED} using ring`, 'ecmp'),
 ];

@@ -11,7 +11,6 @@ const KILOBYTES = 640;
 export const FILE_CASES: readonly Case[] = [
   {
     name: `MSCCL XML of ${KILOBYTES} kB: read and proved`,
-    goal: { time: 1 },
     prepare: () => {
       const network = buildTopology('fullyConnected', { nodes: 40, bandwidth: 16e9, latency: 0 });
       const written = writeMsccl(buildAlgorithm('direct', network), 'direct');

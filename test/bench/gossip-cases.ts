@@ -24,7 +24,6 @@ export const GOSSIP_CASES: readonly Case[] = (
   ] as const satisfies readonly (readonly [string, string, Readonly<Record<string, BoundValue>>])[]
 ).map(([kind, label, given]) => ({
   name: `${label}, 10,000 nodes, 1e6 rings`,
-  goal: { time: 2 },
   work: { count: RINGS, unit: 'rings' },
   prepare: () => {
     const network = buildTopology('torus', { dims: [SIDE, SIDE], bandwidth: 1e9, latency: 0 });

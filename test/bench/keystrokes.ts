@@ -8,21 +8,14 @@ import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { median } from 'simple-statistics';
 import { type EditorClient, startEditor } from './editor-client.ts';
-import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
+import { report } from './rows.ts';
 
 const KEYS = 30;
 /** ms between the diagnostics and the next key. */
 const PAUSE = 50;
 /** A cheap error, so that all diagnostics can be recognized. */
 const LAST_LINE = '\nlet z = 1\nlet z = 1\n';
-
-/** The goal is in ms on the nominal machine. */
-function print(name: string, ms: number, goal: number): void {
-  const most = onThisMachine(goal);
-  const cells = [`${ms.toFixed(0)} ms`, `${most.toFixed(0)} ms`, judge(name, ms / most)];
-  console.log(name.padEnd(56) + cells.map((cell) => cell.padStart(10)).join(''));
-}
 
 /** Median in ms. The keys replace the last digit of the first occurrence of `edited`. */
 async function keyTime(editor: EditorClient, file: string, text: string, edited: string): Promise<number> {
@@ -47,7 +40,7 @@ async function measureExample(name: string, edited: string): Promise<void> {
   await opened;
   const ms = await keyTime(editor, file, text, edited);
   await editor.close();
-  print(name, ms, 25);
+  report(`a key in ${name}`, ms, 'ms', { goal: onThisMachine(25) });
 }
 
 /** 25 MB in the format of PyTorch's profiler: 34,500 kernels with their launches, of which one in 200 is an all-reduce. */
@@ -98,8 +91,8 @@ async function measureTraces(): Promise<void> {
     }
     if (!isRead) throw new Error('expected diagnostics before and after the traces are read');
     const ms = await keyTime(editor, file, text, 'bandwidth: 400');
-    print('100 MB of traces', ms, 100);
-    print('  slowest completion while they are read', Math.max(...waits), 500);
+    report('a key with 100 MB of traces', ms, 'ms', { goal: onThisMachine(100) });
+    report('slowest completion while they are read', Math.max(...waits), 'ms');
   } finally {
     await editor.close();
     rmSync(folder, { recursive: true, force: true });
@@ -108,7 +101,6 @@ async function measureTraces(): Promise<void> {
 
 const isAsked = (name: string): boolean => name.includes(process.argv[2] ?? '');
 
-console.log(`${'keystroke to diagnostics'.padEnd(56)}${'median'.padStart(10)}${'goal'.padStart(10)}`);
 if (isAsked('written-methods')) await measureExample('written-methods.syncline', 'blockMedian(lr: 0.05');
 if (isAsked('plan-training')) await measureExample('plan-training.syncline', 'for 1e12');
 if (isAsked('traces')) await measureTraces();

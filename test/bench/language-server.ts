@@ -1,6 +1,6 @@
 /**
  * Response times of the language server while typing: `npm run bench:editor`. Uses the built server over stdio and generated files, and
- * prints medians and 95th percentiles of many key presses in one process with their goals. Build first (`npm run build`). Other load on the machine changes the results.
+ * prints medians and 95th percentiles of many key presses in one process. Build first (`npm run build`). Other load on the machine changes the results.
  */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,16 +8,14 @@ import { join } from 'node:path';
 import { exampleText, requestAfterKey, SLOW_EXAMPLES, SLOW_TEXTS, typeBlank } from '../server/slow-texts.ts';
 import { longestBlock, measuredEditor } from './blocks.ts';
 import { type EditorClient, startEditor } from './editor-client.ts';
-import { judge } from './goals.ts';
-import { onThisMachine } from './reference.ts';
+import { report } from './rows.ts';
 
 const KEYS = 100;
 
 interface Row {
   readonly what: string;
-  readonly goal?: number;
   readonly unit: 'ms' | 'MB';
-  /** Several values are shown as median and 95th percentile; the goal applies to the latter. */
+  /** Several values are shown as median and 95th percentile; the latter is judged. */
   readonly values: readonly number[];
 }
 
@@ -46,14 +44,7 @@ experiment e${i} "Experiment number ${i}" {
   return Array.from({ length: Math.floor(nLines / 19) }, (_, i) => block(i)).join('');
 }
 
-interface Goals {
-  readonly key?: number;
-  readonly completion?: number;
-  readonly afterKey?: number;
-  readonly burst?: number;
-}
-
-async function measureTyping(nLines: number, goals: Goals): Promise<Row[]> {
+async function measureTyping(nLines: number): Promise<Row[]> {
   const editor = await startEditor();
   // Types an unknown name in an experiment in the middle of the file; the newest diagnostics quote it.
   const lines = fileOf(nLines).split('\n');
@@ -133,11 +124,11 @@ async function measureTyping(nLines: number, goals: Goals): Promise<Row[]> {
   return [
     { what: 'initialize', unit: 'ms', values: [initialize] },
     { what: `${of} lines: open to diagnostics`, unit: 'ms', values: [open] },
-    { what: `${of} lines: key to diagnostics`, unit: 'ms', values: edits, goal: goals.key },
-    { what: `${of} lines: key that breaks the line`, unit: 'ms', values: broken, goal: goals.key },
-    { what: `${of} lines: completion`, unit: 'ms', values: completions, goal: goals.completion },
-    { what: `${of} lines: completion after a key`, unit: 'ms', values: afterKey, goal: goals.afterKey },
-    { what: `${of} lines: after a burst of 20 keys`, unit: 'ms', values: bursts, goal: goals.burst },
+    { what: `${of} lines: key to diagnostics`, unit: 'ms', values: edits },
+    { what: `${of} lines: key that breaks the line`, unit: 'ms', values: broken },
+    { what: `${of} lines: completion`, unit: 'ms', values: completions },
+    { what: `${of} lines: completion after a key`, unit: 'ms', values: afterKey },
+    { what: `${of} lines: after a burst of 20 keys`, unit: 'ms', values: bursts },
   ];
 }
 
@@ -169,7 +160,6 @@ async function measureMemory(nFiles: number, nLines: number): Promise<Row[]> {
       what: `${nFiles} files of ${nLines} lines: resident memory at rest`,
       unit: 'MB',
       values: memory ?? [],
-      goal: 200,
     },
   ];
 }
@@ -194,7 +184,7 @@ async function measureBlocks(): Promise<Row[]> {
       values.push(await longestBlock(log, type));
     }
     editor.close();
-    rows.push({ what: `longest block: ${name}`, unit: 'ms', values, goal: 50 });
+    rows.push({ what: `longest block: ${name}`, unit: 'ms', values });
   }
   for (const name of SLOW_EXAMPLES) {
     const log = join(folder, name);
@@ -210,7 +200,7 @@ async function measureBlocks(): Promise<Row[]> {
       values.push(Math.min(...attempts));
     }
     editor.close();
-    rows.push({ what: `longest block: ${name}, best of 4`, unit: 'ms', values, goal: 50 });
+    rows.push({ what: `longest block: ${name}, best of 4`, unit: 'ms', values });
   }
   rmSync(folder, { recursive: true });
   return rows;
@@ -222,29 +212,22 @@ function residentMemory({ residentBytes }: EditorClient): readonly number[] | un
   return bytes === undefined ? undefined : [bytes / 1e6];
 }
 
-function print({ what, goal: stated, unit, values }: Row): void {
+function print({ what, unit, values }: Row): void {
   if (values.length === 0) return;
-  const goal = stated && unit === 'ms' ? Math.round(onThisMachine(stated)) : stated;
-  const [median, high] = [at(values, 0.5), at(values, 0.95)];
-  const measured =
-    values.length === 1 ? `${high.toFixed(0)} ${unit}` : `${median.toFixed(0)} / ${high.toFixed(0)} ${unit}`;
-  const verdict = goal === undefined ? '' : judge(what, high / goal);
-  const cells = [
-    what.padEnd(52),
-    (goal ? `${goal} ${unit}` : '').padStart(10),
-    measured.padStart(16),
-    verdict.padStart(8),
-  ];
-  console.log(cells.join('  ').trimEnd());
+  report(
+    what,
+    at(values, 0.95),
+    unit,
+    values.length > 1 ? { remark: `median ${at(values, 0.5).toFixed(0)} ${unit}` } : {},
+  );
 }
 
 const at = (values: readonly number[], share: number) =>
   [...values].sort((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * share))];
 
-console.log(`${'language server'.padEnd(52)}  ${'goal'.padStart(10)}  ${'p50 / p95'.padStart(16)}`);
 const rows = [
-  ...(await measureTyping(1_000, { key: 60, completion: 30, afterKey: 30, burst: 1_000 })),
-  ...(await measureTyping(10_000, { completion: 100, afterKey: 100, burst: 1_000 })).slice(1),
+  ...(await measureTyping(1_000)),
+  ...(await measureTyping(10_000)).slice(1),
   ...(await measureBlocks()),
   ...(await measureMemory(100, 200)),
 ];

@@ -1,29 +1,29 @@
 /**
- * CPU time of the language server in a large file and in a large project, in turn with version 0.6.0:
- * `node --import tsx test/bench/large-projects.ts [--peer=BUNDLES] [--project=NAME]`. Build first. Needs Linux.
+ * CPU time of the language server in a large file and in a large project:
+ * `node --import tsx test/bench/large-projects.ts [PROJECT]`. Build first. Needs Linux.
  */
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { parseArgs } from 'node:util';
 import type { WorkspaceEdit } from 'vscode-languageserver';
-import { judge } from './goals.ts';
 import { type ProjectServer, startProjectServer } from './project-server.ts';
 import { generatedProject, type Project, projectOfExamples } from './project-texts.ts';
-import { releasedBuild } from './released-build.ts';
+import { onThisMachine } from './reference.ts';
+import { PREVIOUS_RELEASE } from './released-build.ts';
+import { report } from './rows.ts';
 
-const PEER = '00fb7dca';
-/** Limits against regression, as shares of the time of the peer. */
 const ACTIONS = {
-  open: { what: 'opening a large file', limits: { generated: 0.86, examples: 0.99 } },
-  key: { what: 'a key in it', limits: { generated: 0.43, examples: 0.64 } },
-  rename: { what: 'a rename in it', limits: { generated: 0.26, examples: 0.41 } },
-  start: { what: 'starting in the project', limits: { generated: 0.85, examples: 1.03 } },
-  sharedComment: { what: 'a comment in the shared file', limits: { generated: 0.05, examples: 0.05 } },
-  sharedKey: { what: 'a key in the shared file', limits: { generated: 0.69, examples: 0.96 } },
-  sharedRename: { what: 'a rename in the shared file', limits: { generated: 0.22, examples: 0.36 } },
+  open: 'opening a large file',
+  key: 'a key in it',
+  rename: 'a rename in it',
+  start: 'starting in the project',
+  sharedComment: 'a comment in the shared file',
+  sharedKey: 'a key in the shared file',
+  sharedRename: 'a rename in the shared file',
 } as const;
-const MOST_BYTES = 540e6;
+/** s on the nominal machine, in the project of examples. */
+const GOALS: Partial<Measured> = { open: 3, sharedKey: 1 };
 const [LARGE, SHARED] = ['large.syncline', 'shared.syncline'];
 
 type Measured = Record<keyof typeof ACTIONS | 'bytes', number>;
@@ -87,27 +87,16 @@ async function measure(bundles: string, project: Project): Promise<Measured> {
   }
 }
 
-function print(what: string, own: string, peer: string, ratio: number | undefined): void {
-  console.log(`${what.padEnd(44)}${own.padStart(9)}  ${PEER}: ${peer.padEnd(30)}${judge(what, ratio)}`);
-}
-
-if (process.platform === 'linux') {
-  const { values } = parseArgs({ options: { peer: { type: 'string' }, project: { type: 'string' } } });
-  const released = values.peer ?? releasedBuild(PEER);
-  for (const project of [generatedProject(), ...(released ? [projectOfExamples(PEER)] : [])]) {
-    const { name, large, studies } = project;
-    if (values.project && values.project !== name) continue;
-    console.log(`${name}: a file of ${large.split('\n').length} lines, and a project of ${studies.length} files`);
-    const own = await measure('dist', project);
-    const peer = released ? await measure(released, project) : undefined;
-    for (const key of Object.keys(ACTIONS) as (keyof typeof ACTIONS)[]) {
-      const { what, limits } = ACTIONS[key];
-      const share = limits[name];
-      const compared = peer ? `${peer[key].toFixed(2)} s, limit ${(share * peer[key]).toFixed(2)} s` : '';
-      print(`${name}: ${what}`, `${own[key].toFixed(2)} s`, compared, peer && own[key] / (share * peer[key]));
-    }
-    const megabytes = (measured: Measured | undefined): string =>
-      measured ? `${Math.round(measured.bytes / 1e6)} MB` : '';
-    print(`${name}: peak memory`, megabytes(own), megabytes(peer), own.bytes / MOST_BYTES);
+for (const project of process.platform === 'linux'
+  ? [generatedProject(), projectOfExamples(PREVIOUS_RELEASE.commit)]
+  : []) {
+  const { name, large, studies } = project;
+  if (!name.includes(process.argv[2] ?? '')) continue;
+  console.log(`${name}: a file of ${large.split('\n').length} lines, and a project of ${studies.length} files`);
+  const measured = await measure('dist', project);
+  for (const key of Object.keys(ACTIONS) as (keyof typeof ACTIONS)[]) {
+    const goal = name === 'examples' ? GOALS[key] : undefined;
+    report(`${name}: ${ACTIONS[key]}`, measured[key], 's', { goal: goal && onThisMachine(goal) });
   }
+  report(`${name}: peak memory`, measured.bytes / 1e6, 'MB');
 }

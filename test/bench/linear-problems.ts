@@ -4,9 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { type DataSize, generateLibsvm } from '../../scripts/generate/generate-libsvm.ts';
-import { judge } from './goals.ts';
 import { numpySeconds } from './numpy-seconds.ts';
-import { onThisMachine } from './reference.ts';
+import { report } from './rows.ts';
 
 const MUSHROOMS = { samples: 8124, features: 112, nonzero: 21 };
 const PHISHING = { samples: 11_055, features: 68, nonzero: 30 };
@@ -64,18 +63,11 @@ function dataFile(size: DataSize): string {
 const ef21 = (problem: string, steps: number): string =>
   `${problem} with ef21(sgd(0.02), topK(count: 1)) across workers(20) for ${steps} steps`;
 
-function row(name: string, found: number, goal: number | undefined, unit: string, remark = ''): void {
-  const cells = [found, goal].map((value) =>
-    (value === undefined ? '' : `${value.toPrecision(3)} ${unit}`).padStart(10),
-  );
-  console.log(`${name.padEnd(54)}${cells.join('')}  ${judge(name, goal && found / goal)}  ${remark}`);
-}
-
-/** The time of a step is the difference between a long and a short run. `factor` times NumPy's time is the goal. */
-function stepRow(name: string, problem: string, size: DataSize, steps: number, factor: number): void {
+/** The time of a step is the difference between a long and a short run. */
+function stepRow(name: string, problem: string, size: DataSize, steps: number): void {
   const seconds = (run(ef21(problem, 100 + steps)).seconds - run(ef21(problem, 100)).seconds) / steps;
   const peer = numpySeconds('ef21-numpy.py', ...[size.samples, size.features, steps / 5].map(String));
-  row(name, 1e3 * seconds, peer && 1e3 * factor * peer, 'ms', peer ? `NumPy ${(1e3 * peer).toPrecision(2)} ms` : '');
+  report(name, 1e3 * seconds, 'ms', { peers: { NumPy: peer && 1e3 * peer } });
 }
 
 function singleSampleRow(method: 'svrg' | 'saga'): void {
@@ -87,45 +79,32 @@ function singleSampleRow(method: 'svrg' | 'saga'): void {
     method,
     ...[MUSHROOMS.samples, MUSHROOMS.features, steps / 5].map(String),
   );
-  row(`${method.toUpperCase()} step, logisticRegression, like mushrooms`, 1e6 * seconds, peer && 1e6 * peer, 'µs');
+  report(`${method.toUpperCase()} step, logisticRegression, like mushrooms`, 1e6 * seconds, 'µs', {
+    peers: { NumPy: peer && 1e6 * peer },
+  });
 }
 
 try {
   writeFileSync(inFolder('reporter.cjs'), REPORTER);
-  console.log(`${''.padEnd(54)}  measured      goal`);
   stepRow(
     'EF21 step, written loss, like mushrooms',
     `logistic(${dataFile(MUSHROOMS)}, split: blocks)`,
     MUSHROOMS,
     3000,
-    2,
   );
   const dense = `gaussianRegression(samples: ${MUSHROOMS.samples}, features: ${MUSHROOMS.features})`;
-  stepRow('EF21 step, written loss, dense data of that size', `logistic(${dense}, split: blocks)`, MUSHROOMS, 3000, 2);
-  stepRow(
-    'EF21 step, logisticRegression, like w8a',
-    `logisticRegression(${dataFile(W8A)}, split: blocks)`,
-    W8A,
-    400,
-    1 / 3,
-  );
+  stepRow('EF21 step, written loss, dense data of that size', `logistic(${dense}, split: blocks)`, MUSHROOMS, 3000);
+  stepRow('EF21 step, logisticRegression, like w8a', `logisticRegression(${dataFile(W8A)}, split: blocks)`, W8A, 400);
   const phishing = `gaussianRegression(samples: ${PHISHING.samples}, features: ${PHISHING.features})`;
-  stepRow('EF21 step, written loss, dense 11,055 x 68', `logistic(${phishing}, split: blocks)`, PHISHING, 3000, 2);
+  stepRow('EF21 step, written loss, dense 11,055 x 68', `logistic(${phishing}, split: blocks)`, PHISHING, 3000);
   singleSampleRow('svrg');
   singleSampleRow('saga');
   const { megabytes } = run(ef21(`logisticRegression(${dataFile(RCV1)}, split: blocks)`, 10));
-  row('memory of logisticRegression, like rcv1', megabytes, 500, 'MB');
+  report('memory of logisticRegression, like rcv1', megabytes, 'MB');
   const noisy = run(
     'noisy with sgd(0.001) across workers(1000, computeTime: exponential(1 s), barrier: asynchronous) for 2 steps',
   );
-  const startUp = run('quadratic with sgd(0.1) for 2 steps').seconds;
-  row(
-    'noisy written loss, 1,000 workers, 2 steps',
-    noisy.seconds - startUp,
-    onThisMachine(0.5),
-    's',
-    `and ${startUp.toFixed(2)} s to start any run`,
-  );
+  report('noisy written loss, 1,000 workers, 2 steps', noisy.seconds, 's');
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -1,7 +1,6 @@
 /** Runs the measurements of `search-costs.ts` and prints their rows. They are bundled, for the reason that `run.ts` gives. */
 import { spawnSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
-import { judge } from './goals.ts';
 
 const BUNDLE = 'out/search-costs.cjs';
 
@@ -26,9 +25,7 @@ export function measured<T>(...args: string[]): T {
   return found;
 }
 
-export function print(name: string, figure: string, goal = '', verdict = ''): void {
-  console.log(`${name.padEnd(54)}${figure.padStart(12)}  ${goal.padStart(30)}  ${verdict}`.trimEnd());
+/** For a figure that is not judged. */
+export function print(name: string, figure: string, remark = ''): void {
+  console.log(`${name.padEnd(64)}${figure.padStart(11)}  ${remark}`.trimEnd());
 }
-
-export const printJudged = (name: string, figure: string, goal: string, ratio: number | undefined): void =>
-  print(name, figure, goal, judge(name, ratio));

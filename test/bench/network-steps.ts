@@ -4,13 +4,10 @@
  */
 import { spawnSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
-import { judge } from './goals.ts';
+import { report } from './rows.ts';
 import networks from './step-networks.json' with { type: 'json' };
 
 const BUNDLE = 'out/step-speed.cjs';
-
-/** Speed relative to PyTorch: of the small networks of the examples, and of the others. */
-const [SMALL_GOAL, GOAL] = [1, 0.5];
 
 /** The programs take turns so many times, and the fastest turn of each counts, because other work on the machine only slows them down. */
 const TURNS = 2;
@@ -35,22 +32,12 @@ const [ours, torch] = turns[0].map((first, program) =>
 );
 if (!ours) throw new Error(`expected ${BUNDLE} to end well`);
 
-console.log(row(['a step with Adam, ms of processor time', 'Syncline', 'PyTorch', 'speed', 'goal', '']));
-for (const [i, { name, batch, isSmall }] of networks.entries()) {
-  const goal = isSmall ? SMALL_GOAL : GOAL;
-  const speed = torch && torch[i] / ours[i];
-  const times = [ours, torch].map((seconds) => (seconds ? (1000 * seconds[i]).toPrecision(3) : 'skipped'));
-  const verdict = [speed?.toFixed(2) ?? '', `${goal}`, judge(`step of ${name}, batch ${batch}`, speed && goal / speed)];
-  console.log(row([`${name}, batch ${batch}`, ...times, ...verdict]));
-}
+for (const [i, { name, batch }] of networks.entries())
+  report(`step of ${name}, batch ${batch}`, 1000 * ours[i], 'ms', { peers: { PyTorch: torch && 1000 * torch[i] } });
 if (!torch) console.log(`PyTorch is skipped, because ${python} cannot run it; set PYTHON to a Python that can`);
 
 /** For each network; `undefined` if the program fails. */
 function secondsOf(program: string, file: string): readonly number[] | undefined {
   const { status, stdout } = spawnSync(program, [file], { encoding: 'utf8', env });
   return status === 0 ? JSON.parse(stdout) : undefined;
-}
-
-function row([name, ...cells]: readonly string[]): string {
-  return name.padEnd(44) + cells.map((cell) => cell.padStart(10)).join('');
 }

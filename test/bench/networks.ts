@@ -4,18 +4,16 @@
  */
 import { spawnSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
-import { judge } from './goals.ts';
+import { report } from './rows.ts';
 
 const BUNDLE = 'out/network-speed.cjs';
 
 const PRECISIONS = ['double', 'single'];
-/** Speed relative to PyTorch, which has wider SIMD instructions: of the small networks, and of the others. */
-const [SMALL_GOAL, GOAL] = [1, 0.4];
 
-/** The goal of the small networks is to be faster than PyTorch. The one with convolutions is that of `examples/papers/momentum.syncline`. */
+/** The network with convolutions is that of `examples/papers/momentum.syncline`. */
 const NETWORKS = [
-  { widths: [49, 32, 10], batch: 32, isSmall: true },
-  { widths: [400, 64, 10], batch: 32, isSmall: true, hasConvolutions: true },
+  { widths: [49, 32, 10], batch: 32 },
+  { widths: [400, 64, 10], batch: 32, hasConvolutions: true },
   { widths: [784, 128, 64, 10], batch: 32 },
   { widths: [784, 1000, 640, 10], batch: 128 },
 ];
@@ -45,21 +43,16 @@ const [ours, ...others] = turns[0].map((first, program) =>
   first?.map((seconds, i) => Math.min(...turns.map((turn) => turn[program]?.[i] ?? seconds))),
 );
 if (!ours) throw new Error(`expected ${BUNDLE} to end well`);
-const torch = others.at(-1);
 
-console.log(row(['gradients, Gflop/s of processor time', 'Syncline', 'goal', '', ...Object.values(LIBRARIES)]));
-for (const [i, { widths, batch, precision, isSmall, hasConvolutions }] of settings.entries()) {
+for (const [i, { widths, batch, precision, hasConvolutions }] of settings.entries()) {
   const weights = widths.slice(1).map((width, layer) => widths[layer] * width);
   if (hasConvolutions) weights.unshift(12 * 12 * 25 * 8, 5 * 5 * 72 * 16);
   // Three matmuls per layer, except that the first propagates nothing back.
   const work = (2 * batch * (3 * weights.reduce((sum, n) => sum + n) - weights[0])) / 1e9;
-  const goal = torch && ((isSmall ? SMALL_GOAL : GOAL) * work) / torch[i];
   const name = `${hasConvolutions ? 'conv-conv-' : ''}${widths.join('-')}, batch ${batch}, ${precision}`;
-  const verdict = judge(`gradients of ${name}`, goal && (goal * ours[i]) / work);
-  const [own, ...beside] = [ours, ...others].map((seconds) =>
-    seconds?.[i] ? (work / seconds[i]).toFixed(1) : 'skipped',
-  );
-  console.log(row([name, own, goal?.toFixed(1) ?? '', verdict, ...beside]));
+  const peers = Object.values(LIBRARIES).map((library, nth) => [library, 1000 * (others[nth]?.[i] ?? 0) || undefined]);
+  const remark = `${(work / ours[i]).toFixed(1)} Gflop/s`;
+  report(`gradients of ${name}`, 1000 * ours[i], 'ms', { peers: Object.fromEntries(peers), remark });
 }
 for (const [i, name] of Object.values(LIBRARIES).entries()) {
   if (!others[i]) console.log(`${name} is skipped, because ${python} cannot run it; set PYTHON to a Python that can`);
@@ -69,8 +62,4 @@ for (const [i, name] of Object.values(LIBRARIES).entries()) {
 function secondsOf(program: string, ...words: readonly string[]): readonly number[] | undefined {
   const { status, stdout } = spawnSync(program, [...words, JSON.stringify(settings)], { encoding: 'utf8', env });
   return status === 0 ? JSON.parse(stdout) : undefined;
-}
-
-function row([name, ...cells]: readonly string[]): string {
-  return name.padEnd(44) + cells.map((cell) => cell.padStart(10)).join('');
 }

@@ -1,32 +1,27 @@
 /**
- * The wait for the proof errors and the plan of an open file, from the start of the server in a project, in turn with
- * version 0.7.0: `node --import tsx test/bench/open-file.ts [--peer=BUNDLES]`. Build first.
+ * The wait for the proof errors and the plan of an open file, from the start of the server in a project:
+ * `node --import tsx test/bench/open-file.ts`. Build first.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { parseArgs } from 'node:util';
-import { judge } from './goals.ts';
 import { startProjectServer } from './project-server.ts';
 import { generatedProject } from './project-texts.ts';
-import { releasedBuild } from './released-build.ts';
+import { report } from './rows.ts';
 
-const PEER = '046839c1';
-/** A share of the time of the peer. */
-const GOAL = 0.5;
 /** Only the proof in the background finds this mistake. */
 const WRONG = `algorithm wrong { step { for r in 1 ..< n { reduce 0 from r to 0 } } }
 experiment mistaken { allreduce 1 MiB on pod using wrong }
 `;
 
-async function secondsToPlan(bundles: string, nFiles: number): Promise<number> {
+async function secondsToPlan(nFiles: number): Promise<number> {
   const { shared, studies } = generatedProject();
   const texts = studies.slice(0, nFiles).map((text) => `import "./shared.syncline"\n${text}`);
   const folder = mkdtempSync(path.join(tmpdir(), 'syncline-project-'));
   writeFileSync(path.join(folder, 'shared.syncline'), shared);
   for (const [i, text] of texts.entries()) writeFileSync(path.join(folder, `study${i}.syncline`), text);
   const start = performance.now();
-  const server = await startProjectServer(bundles, folder);
+  const server = await startProjectServer('dist', folder);
   try {
     await server.open('study25.syncline', texts[25] + WRONG);
     const nErrors = await server.check('study25.syncline');
@@ -38,13 +33,5 @@ async function secondsToPlan(bundles: string, nFiles: number): Promise<number> {
   }
 }
 
-const released = parseArgs({ options: { peer: { type: 'string' } } }).values.peer ?? releasedBuild(PEER);
-for (const nFiles of [50, 300]) {
-  const what = `proof and plan of the open file, among ${nFiles}`;
-  const own = await secondsToPlan('dist', nFiles);
-  const peer = released ? await secondsToPlan(released, nFiles) : undefined;
-  const compared = peer ? `${peer.toFixed(2)} s, ratio ${(own / peer).toFixed(2)}` : '';
-  console.log(
-    `${what.padEnd(46)}${own.toFixed(2)} s  ${PEER}: ${compared.padEnd(24)}${judge(what, peer && own / peer / GOAL)}`,
-  );
-}
+for (const nFiles of [50, 300])
+  report(`proof and plan of the open file, among ${nFiles}`, await secondsToPlan(nFiles), 's');

@@ -26,7 +26,6 @@ const DIVISIONS = `experiment e {
 export const PRETRAINING_CASES: readonly Case[] = [
   {
     name: 'step of GPT-3 175B on 1,024 GPUs',
-    goal: { time: 1 },
     // A new runner, because it keeps networks and schedules.
     prepare: () => () => {
       const found = createPointRunner(builtinCatalog)({
@@ -46,7 +45,6 @@ export const PRETRAINING_CASES: readonly Case[] = [
   },
   {
     name: 'search among 1.3 million divisions of GPT-3 175B on 1,024 GPUs',
-    goal: { time: 10 },
     prepare: () => async () => [...searchInThread(await anyExperimentOf(DIVISIONS), builtinCatalog)].length,
   },
 ];

@@ -65,7 +65,7 @@ const git = (...args: string[]): string => execFileSync('git', args, { encoding:
  */
 export function projectOfExamples(commit: string): Project {
   const shared = 'let commonFactor = 1.0\n';
-  const studies = git('ls-tree', '--name-only', commit, 'examples/')
+  const studies = git('ls-tree', '--full-tree', '--name-only', commit, 'examples/')
     .split('\n')
     .filter((file) => file.endsWith('.syncline'))
     .map((file) => git('show', `${commit}:${file}`))

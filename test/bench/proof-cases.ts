@@ -1,5 +1,5 @@
 /**
- * Proofs of schedules, which the checker runs after typing and before every run. Goals: 20 ms for 64 ranks, one second for 1,024. Schedules
+ * Proofs of schedules, which the checker runs after typing and before every run. Schedules
  * are built before the clock starts. `ring` and `bucket` are symmetric and proved from one rank; the full proof is measured too.
  */
 import { runToEnd } from '../../runtime/base/numbers/run-to-end.ts';
@@ -21,20 +21,15 @@ const ALGORITHMS = [
   'treePacking',
 ];
 
-const SIZES = [
-  { side: 8, goal: 0.02 },
-  { side: 32, goal: 1 },
-];
+const SIDES = [8, 32];
 
-export const PROOF_CASES: readonly Case[] = SIZES.flatMap(({ side, goal }) =>
+export const PROOF_CASES: readonly Case[] = SIDES.flatMap((side) =>
   ALGORITHMS.flatMap((algorithm) => {
     const name = `proof of ${algorithm}, ${side}x${side} torus`;
     const looksTheSame = algorithm === 'bucket' || algorithm === 'direct';
     return [
-      { name, goal: { time: goal }, prepare: proof(algorithm, side, false) },
-      ...(looksTheSame
-        ? [{ name: `${name}, whole`, goal: { time: goal }, prepare: proof(algorithm, side, true) }]
-        : []),
+      { name, prepare: proof(algorithm, side, false) },
+      ...(looksTheSame ? [{ name: `${name}, whole`, prepare: proof(algorithm, side, true) }] : []),
     ];
   }),
 );

@@ -7,11 +7,7 @@ import { anyText } from '../any-text.ts';
 import { createFuzzedEditor, SEED } from '../language/fuzz-assertions.ts';
 import { analyze } from '../language/marks.ts';
 import { mutated, mutatedOwn, mutatedSnippet, place } from '../language/mutations.ts';
-import { judge } from './goals.ts';
-import { onThisMachine } from './reference.ts';
-
-/** ms on the nominal machine. */
-const GOAL = 1000;
+import { report } from './rows.ts';
 
 const slowest = new Map<string, number>();
 
@@ -35,10 +31,4 @@ for (const [what, texts] of Object.entries({
 const answer = createFuzzedEditor((what, work) => timed(`${what} in the editor`, work));
 for (const [text, at] of fc.sample(fc.tuple(mutated, place), { seed: SEED, numRuns: 150 })) await answer(text, at);
 
-const goal = onThisMachine(GOAL);
-for (const [what, ms] of slowest) {
-  const name = `random edits: slowest ${what}`;
-  console.log(
-    `${name.padEnd(56)}${`${Math.round(ms)} ms`.padStart(9)}  ${judge(name, ms / goal)}: ${Math.round(goal)} ms`,
-  );
-}
+for (const [what, ms] of slowest) report(`random edits: slowest ${what}`, ms, 'ms');

@@ -7,10 +7,9 @@
  */
 import { spawnSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
-import { CASES, type Case } from './cases.ts';
-import { judge } from './goals.ts';
+import { CASES } from './cases.ts';
 import type { Measured } from './measure.ts';
-import { onThisMachine } from './reference.ts';
+import { report, reportCost } from './rows.ts';
 
 const BUNDLE = 'out/bench.cjs';
 
@@ -31,24 +30,16 @@ buildSync({
 main();
 
 function main(): void {
-  console.log(row(['case', 'first run', 'median', 'peak memory', 'goal', '', 'others']));
-  let previous = 0;
-  for (const [i, { name, goal: stated, timesPrevious, peerSeconds, work, others }] of CASES.entries()) {
-    const isBaseline = CASES[i + 1]?.timesPrevious !== undefined && CASES[i + 1].name.includes(part);
-    if (!name.includes(part) && !isBaseline) continue;
+  for (const [i, { name, efficiency, peerSeconds, work, others }] of CASES.entries()) {
+    if (!name.includes(part)) continue;
     const { first, median, peak, figure } = measureApart(i);
-    const time = timesPrevious ? timesPrevious * previous : (peerSeconds?.() ?? (stated && onThisMachine(stated.time)));
-    const goal: Case['goal'] = time === undefined ? undefined : { ...stated, time };
-    previous = median;
-    const ratio =
-      goal && Math.max(median / goal.time, peak / (goal.memory ?? Infinity), (goal.efficiency ?? 0) / figure);
-    const limits = goal && [seconds(goal.time), ...(goal.memory ? [megabytes(goal.memory)] : [])].join(', ');
-    const reached =
-      goal?.efficiency === undefined ? undefined : `${percent(figure)} of the bound, goal ${percent(goal.efficiency)}`;
-    const verdict = goal || peerSeconds ? judge(name, ratio) : '';
-    const rate = work ? `${(work.count / median / 1e6).toFixed(2)} M ${work.unit}/s` : '';
-    const beside = [reached ?? rate, others].filter(Boolean).join('; ');
-    console.log(row([name, seconds(first), seconds(median), megabytes(peak), limits ?? '', verdict, beside]));
+    const rate = work && `${(work.count / median / 1e6).toFixed(2)} M ${work.unit}/s`;
+    const more = {
+      peers: { 'first run': first, NumPy: peerSeconds?.() },
+      remark: [rate, others].filter(Boolean).join('; '),
+    };
+    reportCost(name, { seconds: median, megabytes: peak }, more);
+    if (efficiency) report(`${name}: gap to the bound`, 100 * (1 - figure), '%', { limit: 100 * (1 - efficiency) });
   }
 }
 
@@ -56,24 +47,4 @@ function measureApart(index: number): Measured {
   const child = spawnSync(process.execPath, [BUNDLE, String(index)], { encoding: 'utf8' });
   if (child.status !== 0) throw new Error(`expected case ${index} to end well, found: ${child.stderr}`);
   return JSON.parse(child.stdout) as Measured;
-}
-
-function row(cells: readonly string[]): string {
-  const widths = [42, 10, 10, 12, 15, 6, 0];
-  return cells
-    .map((cell, i) => (i === 0 ? cell.padEnd(widths[i]) : cell.padStart(widths[i])))
-    .join('  ')
-    .trimEnd();
-}
-
-function seconds(value: number): string {
-  return `${value.toFixed(3)} s`;
-}
-
-function percent(share: number): string {
-  return `${(100 * share).toFixed(1)} %`;
-}
-
-function megabytes(value: number): string {
-  return `${value.toFixed(0)} MB`;
 }

@@ -1,6 +1,6 @@
 /**
- * Sampling: 5,000 steps of equivariant SVGD with 50 particles and a group of four elements. The goal is the time of a NumPy program on the
- * same machine; without NumPy, there is no goal.
+ * Sampling: 5,000 steps of equivariant SVGD with 50 particles and a group of four elements. The peer is a NumPy program on the
+ * same machine.
  */
 
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';

@@ -2,9 +2,11 @@
  * The cost of searches: `node --import tsx test/bench/searches.ts`. `PYTHON` names a Python with Optuna. `--long` has
  * more noisy searches, and takes some minutes more.
  */
+
 import { mean } from 'simple-statistics';
 import { intervalOfMean } from '../../runtime/base/expr/intervals.ts';
-import { answerOf, measured, print, printJudged } from './measure-searches.ts';
+import { answerOf, measured, print } from './measure-searches.ts';
+import { report } from './rows.ts';
 
 /** The programs take turns, and the fastest turn of each counts. */
 const TURNS = 3;
@@ -19,25 +21,23 @@ const turns = Array.from({ length: TURNS }, () => [
 const [ours, optuna] = [0, 1].map((program) =>
   BUDGETS.map((_, i) => Math.min(...turns.map((turn) => turn[program]?.[i] ?? Number.NaN))),
 );
-const seconds = (value: number): string => (Number.isNaN(value) ? 'skipped' : `${value.toFixed(3)} s`);
-const toOptuna = Number.isNaN(optuna[1]) ? undefined : ours[1] / optuna[1];
-print('searches, processor time', 'Syncline', 'goal');
-printJudged('choosing 60 trials of four settings', seconds(ours[1]), `Optuna: ${seconds(optuna[1])}`, toOptuna);
+const hasOptuna = !Number.isNaN(optuna[1]);
+report('choosing 60 trials of four settings', ours[1], 's', hasOptuna ? { peers: { Optuna: optuna[1] } } : {});
 // Each in a process of its own, as in a run.
 const [few, many] = ['20', '120'].map((budget) => Math.min(...turns.map(() => measured<number>('first', budget))));
-printJudged('120 trials against 20', `${(many / few).toFixed(1)} times`, '6 times', many / (6 * few));
+report('120 trials against 20', many / few, 'times');
 const [warm, ofOptuna] = [ours, optuna].map((times) => (times[2] / times[0]).toFixed(1));
-print('  with compiled code', `${warm} times`, toOptuna === undefined ? '' : `Optuna: ${ofOptuna} times`);
+print('  with compiled code', `${warm} times`, hasOptuna ? `Optuna: ${ofOptuna} times` : '');
 
 type Steps = { readonly steps: number; readonly freshSteps: number; readonly answers: readonly number[] };
 
-/** The goal is set for iris; the other problems show how far it carries. */
+/** Only iris is judged; the other problems show whether its result generalizes. */
 function printSteps(problem: string, nSearches: number): void {
   const [whole, stopped] = ['whole', 'stopped'].map((how) => measured<Steps>('steps', problem, `${nSearches}`, how));
   const shareOf = (steps: number): string => `${Math.round((100 * steps) / whole.steps)} %`;
   const name = `steps of ${nSearches} noisy searches for time, ${problem}`;
   if (problem !== 'iris') print(name, shareOf(stopped.steps));
-  else printJudged(name, shareOf(stopped.steps), 'a third of those without stops', (3 * stopped.steps) / whole.steps);
+  else report(name, (100 * stopped.steps) / whole.steps, '%');
   print('  with their fresh seeds', shareOf(stopped.steps + stopped.freshSteps));
   // Both searches of a pair have the same seed.
   const logRatios = stopped.answers.map((one, i) => Math.log(one / whole.answers[i]));

@@ -1,5 +1,5 @@
 /**
- * Start, memory and completion of the language server, in turn with the server of commit 335b5c08: `node --import tsx test/bench/server-start.ts`.
+ * Start, memory and completion of the language server: `node --import tsx test/bench/server-start.ts`.
  * Build first, as for a package (`node scripts/build/build.mjs --minify`). Needs Linux.
  */
 import { readdirSync, readFileSync } from 'node:fs';
@@ -7,10 +7,8 @@ import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { median } from 'simple-statistics';
 import { type EditorClient, startEditor } from './editor-client.ts';
-import { judge } from './goals.ts';
-import { releasedBuild } from './released-build.ts';
+import { report } from './rows.ts';
 
-const PEER = '335b5c08';
 const RUNS = 5;
 const COMPLETIONS = 30;
 /** ms after which the server has written its compiled code, and collected its garbage. */
@@ -31,11 +29,11 @@ interface Measured {
   readonly completion: number;
 }
 
-/** Starts a server for each folder, one after the other; they share the rest. */
-async function measure(folders: readonly string[]): Promise<Measured[]> {
+/** Starts servers one after the other; they share the rest. */
+async function measure(nServers: number): Promise<Measured[]> {
   const started: { editor: EditorClient; start: number }[] = [];
-  for (const folder of folders) {
-    const editor = await startEditor(folder);
+  while (started.length < nServers) {
+    const editor = await startEditor();
     const opened = editor.quoted('small.syncline', 'z');
     await editor.open('small.syncline', TEXT);
     await opened;
@@ -70,26 +68,17 @@ async function memoryWithExamples(): Promise<number> {
   return memory;
 }
 
-function print(what: string, value: number, unit: string, goal: number | undefined, source = ''): void {
-  const verdict = judge(what, goal && value / goal) + (goal ? `: ${goal.toFixed(1)} ${unit} ${source}` : '');
-  console.log(`${what.padEnd(52)}${`${value.toFixed(1)} ${unit}`.padStart(10)}  ${verdict}`.trimEnd());
-}
-
 if (process.platform === 'linux') {
-  const folders = ['dist', releasedBuild(PEER) ?? []].flat();
   // The first start fills the cache of compiled code.
-  await measure(folders);
-  const runs = await measure(Array.from({ length: RUNS }, () => folders).flat());
+  await measure(1);
+  const runs = await measure(RUNS);
   for (const [key, what, unit] of [
     ['start', 'start to the first diagnostics, processor', 'ms'],
     ['memory', 'memory at rest with one small file', 'MB'],
     ['completion', 'completion, processor', 'ms'],
   ] as const) {
-    const [own, peer] = folders.map((_, f) =>
-      median(runs.filter((_, i) => i % folders.length === f).map((run) => run[key])),
-    );
-    print(`language server: ${what}`, own, unit, peer, `at ${PEER}`);
+    report(`language server: ${what}`, median(runs.map((run) => run[key])), unit);
   }
   if (!process.argv.includes('--quick'))
-    print('language server: memory at rest with all examples', await memoryWithExamples(), 'MB', 200);
+    report('language server: memory at rest with all examples', await memoryWithExamples(), 'MB');
 }

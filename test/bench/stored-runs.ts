@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { openProjectStore } from '../../runtime/host/runs/project-store.ts';
-import { judge } from './goals.ts';
+import { report } from './rows.ts';
 
 const N_REPEATS = 21;
 const TEXT = `experiment study {
@@ -45,13 +45,8 @@ function fill(nRuns: number): void {
 fill(200);
 const pairs = Array.from({ length: N_REPEATS }, () => [quickRun(plain), quickRun(recorded)]);
 const [without, withStore] = [0, 1].map((side) => Math.min(...pairs.map((pair) => pair[side])));
-const ratio = withStore / without;
-console.log(
-  `recording a quick run: ${ratio.toFixed(3)} times ${Math.round(without)} ms, goal 1.1: ${judge('recording a quick run', ratio / 1.1)}`,
-);
+report('a recorded quick run', withStore, 'ms', { peers: { 'without recording': without } });
 fill(1000);
 const listing = Math.min(...Array.from({ length: 3 }, () => timeOf(recorded, 'runs')));
-console.log(
-  `table of 1,000 runs: ${Math.round(listing)} ms, goal 1000: ${judge('table of 1,000 runs', listing / 1000)}`,
-);
+report('table of 1,000 runs', listing, 'ms');
 rmSync(top, { recursive: true });

@@ -10,8 +10,8 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
+import { report } from './rows.ts';
 
 const N_POINTS = 10_000;
 /** Points that take microseconds, so that only the overhead is measured. */
@@ -66,24 +66,13 @@ async function secondsOfPair(name: string, text: string): Promise<number> {
 
 const best = (run: () => number): number => Math.min(run(), run());
 
-function print(what: string, value: string, goal: string, ratio: number): void {
-  console.log(`${what.padEnd(52)}${value.padStart(10)}  goal ${goal.padEnd(10)}${judge(what, ratio)}`);
-}
-
 try {
   const [fresh, kept] = ['fresh', 'kept'].map((name) => path.join(folder, name));
   const first = best(() => secondsOf('cheap.syncline', CHEAP, fresh, '--fresh', '--jobs', '1'));
-  const perPoint = (1000 * first) / N_POINTS;
-  const [mostPerPoint, mostAgain] = [onThisMachine(0.2), onThisMachine(1)];
-  print(
-    'overhead per point, of 10,000',
-    `${perPoint.toFixed(3)} ms`,
-    `${mostPerPoint.toFixed(3)} ms`,
-    perPoint / mostPerPoint,
-  );
+  report('10,000 cheap points', first, 's');
   secondsOf('cheap.syncline', CHEAP, kept, '--jobs', '1');
   const second = best(() => secondsOf('cheap.syncline', CHEAP, kept, '--jobs', '1'));
-  print('10,000 points, second run', `${second.toFixed(2)} s`, `${mostAgain.toFixed(2)} s`, second / mostAgain);
+  report('10,000 points from the cache', second, 's', { goal: onThisMachine(1) });
   // Alternates both, because the speed of a shared machine changes over time.
   let [one, two, pair] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
   for (let turn = 0; turn < 2; turn++) {
@@ -91,9 +80,7 @@ try {
     two = Math.min(two, secondsOf('long.syncline', LONG, 'off', '--jobs', '2'));
     pair = Math.min(pair, await secondsOfPair('long.syncline', LONG));
   }
-  const [gain, most] = [one / two, (2 * one) / pair];
-  const goal = 0.9 * most;
-  print('speedup of two workers, against two processes', `${gain.toFixed(2)} x`, `${goal.toFixed(2)} x`, goal / gain);
+  report('forty trainings on two threads', two, 's', { peers: { 'one thread': one, 'two processes': pair / 2 } });
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

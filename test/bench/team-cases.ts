@@ -11,10 +11,9 @@ import type { Case } from './cases.ts';
 
 type Named = readonly [name: string, given: Readonly<Record<string, BoundValue>>];
 
-function team(name: string, time: number, nWorkers: number, stop: Stop, [problem, given]: Named, lr: number): Case {
+function team(name: string, nWorkers: number, stop: Stop, [problem, given]: Named, lr: number): Case {
   return {
     name,
-    goal: { time },
     work: { count: stop.steps, unit: 'steps' },
     prepare: () => {
       const parts = {
@@ -36,7 +35,6 @@ const DIGITS = bound(builtinCatalog.find('dataset', 'digits')!, {});
 export const TEAM_CASES: readonly Case[] = [
   team(
     'digits until a loss, 16 workers, 500 steps',
-    3,
     16,
     { steps: 500, until: ({ loss }) => loss! <= 0.3 },
     ['softmaxRegression', { data: DIGITS }],
@@ -44,7 +42,6 @@ export const TEAM_CASES: readonly Case[] = [
   ),
   team(
     '10 parameters, 64 workers, 10,000 steps',
-    1,
     64,
     { steps: 10_000 },
     ['quadratic', { dimension: 10, noise: 0.1 }],

@@ -15,9 +15,8 @@ import { fromTorch } from '../../runtime/plugins/problems/from-torch.ts';
 import { workers } from '../../runtime/plugins/workers/workers.ts';
 import { bound } from '../../runtime/sdk/testing/with-defaults.ts';
 import { startTraining } from '../../runtime/training/loop/start-training.ts';
-import { judge } from './goals.ts';
+import { report } from './rows.ts';
 
-const GOAL = 0.2;
 /** Steps of the warm-up, and then of the measurement: one round of DiLoCo each. */
 const STEPS = 2;
 
@@ -33,7 +32,6 @@ async function serve(): Promise<void> {
     [process.exitCode] = await once(child, 'exit');
   } catch (error) {
     if ((error as { code?: string }).code !== 'python/unavailable') throw error;
-    judge('fromTorch', undefined);
     console.log(`fromTorch is skipped, because ${(error as Error).message}; set SYNCLINE_PYTHON`);
   } finally {
     host.close();
@@ -47,7 +45,6 @@ function measure([file, link]: [string, TorchLink]): void {
     Adam: inner,
     'DiLoCo, period 2': bound(diloco, { inner, outer: bound(momentum, { lr: 0.7 }), period: STEPS }),
   };
-  console.log(row(['ResNet-18, batch 32, 4 workers, s per step', 'gradients', 'Syncline', 'added', 'goal', '']));
   for (const [name, optimizer] of Object.entries(methods)) {
     const parts = {
       problem: bound(fromTorch, { file, measured: 1 }),
@@ -64,15 +61,10 @@ function measure([file, link]: [string, TorchLink]): void {
     });
     const gradients = (after.gradients - before.gradients) / STEPS;
     const added = (after.all - before.all) / STEPS - gradients;
-    const verdict = judge(`fromTorch with ${name}`, added / (GOAL * gradients));
-    const shares = [added / gradients, GOAL].map((share) => `${Math.round(100 * share)} %`);
-    console.log(row([name, gradients.toFixed(2), added.toFixed(2), ...shares, verdict]));
+    report(`added to a step of fromTorch with ${name}`, added, 's', { peers: { 'its gradients': gradients } });
   }
   process.exit();
 }
-
-const row = ([name, ...cells]: readonly string[]): string =>
-  name.padEnd(44) + cells.map((cell) => cell.padStart(10)).join('');
 
 if (process.argv[2]) measure(JSON.parse(process.argv[2]));
 else void serve();

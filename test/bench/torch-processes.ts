@@ -6,10 +6,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { judge } from './goals.ts';
+import { report } from './rows.ts';
 
 const NAME = 'a sweep on two Python processes';
-const GOAL = 1.6;
 const MODEL = `import torch
 from torch import nn
 def model():
@@ -34,16 +33,13 @@ function measure(folder: string): void {
   writeFileSync(path.join(folder, 'sweep.syncline'), TEXT);
   secondsOf('trust', '.');
   const [one, two] = ['1', '2'].map((jobs) => secondsOf('run', 'sweep.syncline', '--jobs', jobs));
-  const speedup = `${(one / two).toFixed(2)} times as fast, goal ${GOAL}`;
-  console.log(
-    `${NAME}: ${two.toFixed(1)} s instead of ${one.toFixed(1)} s, ${speedup}: ${judge(NAME, (GOAL * two) / one)}`,
-  );
+  report(NAME, two, 's', { peers: { 'one process': one } });
 }
 
 const folder = mkdtempSync(path.join(tmpdir(), 'syncline-bench-'));
 try {
   if (process.env.SYNCLINE_PYTHON) measure(folder);
-  else console.log(`${NAME}: ${judge(NAME, undefined)}; set SYNCLINE_PYTHON`);
+  else console.log(`${NAME} is skipped; set SYNCLINE_PYTHON`);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

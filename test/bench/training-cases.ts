@@ -1,6 +1,6 @@
 /**
- * Training steps: asynchronous momentum on streaming PCA in four dimensions with delay 30, a million steps in 20 runs of 50,000. The goal
- * is the time of a NumPy program that runs all 20 seeds at once on the same machine; without NumPy, there is no goal.
+ * Training steps: asynchronous momentum on streaming PCA in four dimensions with delay 30, a million steps in 20 runs of 50,000. The peer
+ * is a NumPy program that runs all 20 seeds at once on the same machine.
  */
 import type { BoundValue } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';

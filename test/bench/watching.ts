@@ -4,9 +4,8 @@ import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { onStepProgress } from '../../runtime/training/loop/step-progress.ts';
 import { analyze } from '../language/marks.ts';
-import { judge } from './goals.ts';
+import { report } from './rows.ts';
 
-const GOAL = 1.05;
 const N_REPEATS = 9;
 const TRAININGS = {
   'watching a network':
@@ -28,6 +27,5 @@ for (const [name, line] of Object.entries(TRAININGS)) {
   };
   const pairs = Array.from({ length: N_REPEATS }, () => ({ plain: timeOf(false), watched: timeOf(true) }));
   const plain = Math.min(...pairs.map((pair) => pair.plain));
-  const ratio = Math.min(...pairs.map((pair) => pair.watched)) / plain;
-  console.log(`${name}: ${ratio.toFixed(3)} times ${Math.round(plain)} ms, goal ${GOAL}: ${judge(name, ratio / GOAL)}`);
+  report(name, Math.min(...pairs.map((pair) => pair.watched)), 'ms', { peers: { 'without a listener': plain } });
 }
