@@ -41,7 +41,7 @@ describe('the gallery', () => {
   it('distinguishes a gain that is missed from one that is exceeded', () => {
     assert.equal(compareGains([1.9, 3.2], [2, 3]).text, 'holds');
     assert.equal(compareGains([1.9, 3.4], [2, 3]).text, 'holds, but ours is higher');
-    assert.equal(compareGains([1.7, 3.4], [2, 3]).text, 'does not hold');
+    assert.equal(compareGains([1.7, 3.4], [2, 3]).text, 'not reproduced');
   });
 
   for (const paper of PAPERS) {

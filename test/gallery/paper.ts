@@ -42,7 +42,14 @@ export interface Claim {
 }
 
 export interface Verdict {
-  readonly text: 'holds' | 'holds, but ours is higher' | 'does not hold' | 'not tested' | 'cannot be tested here';
+  readonly text:
+    | 'holds'
+    | 'holds, but ours is higher'
+    | 'counterexample'
+    | 'not reproduced'
+    | 'not reproduced at our size'
+    | 'not tested'
+    | 'cannot be tested here';
   /** The `expect` lines of the claim's experiments that decide it, without the keyword. */
   readonly expectations: readonly string[];
 }
@@ -51,13 +58,24 @@ type Expectations = readonly [string, ...string[]];
 
 export const confirmedBy = (...expectations: Expectations): Verdict => ({ text: 'holds', expectations });
 
-export const refutedBy = (...expectations: Expectations): Verdict => ({ text: 'does not hold', expectations });
+/** For a general statement, such as a theorem, that fails in a case which it covers. */
+export const refutedBy = (...expectations: Expectations): Verdict => ({ text: 'counterexample', expectations });
+
+/** For a measurement of the paper that we do not find in its own setting. */
+export const notReproduced = (...expectations: readonly string[]): Verdict => ({
+  text: 'not reproduced',
+  expectations,
+});
+
+/** For a measurement of the paper that we do not find on a smaller problem. It may still hold on the paper's. */
+export const notAtOurSize = (...expectations: readonly string[]): Verdict => ({
+  text: 'not reproduced at our size',
+  expectations,
+});
 
 /** For a condition on the stored runs. */
-export const holdsIf = (condition: boolean): Verdict => ({
-  text: condition ? 'holds' : 'does not hold',
-  expectations: [],
-});
+export const holdsIf = (condition: boolean, otherwise: Verdict = notAtOurSize()): Verdict =>
+  condition ? { text: 'holds', expectations: [] } : otherwise;
 
 const TOLERANCE = 0.1;
 
@@ -66,7 +84,9 @@ export function compareGains(ours: readonly number[], published: readonly number
   const deviations = ours.map((value, i) => value / published[i] - 1);
   const isReached = deviations.every((deviation) => deviation >= -TOLERANCE);
   const isHigher = deviations.some((deviation) => deviation > TOLERANCE);
-  return isReached && isHigher ? { text: 'holds, but ours is higher', expectations: [] } : holdsIf(isReached);
+  return isReached && isHigher
+    ? { text: 'holds, but ours is higher', expectations: [] }
+    : holdsIf(isReached, notReproduced());
 }
 
 export const UNTESTED: Verdict = { text: 'not tested', expectations: [] };

@@ -1,6 +1,6 @@
 /** Block-coordinate geometric median descent: the paper's claims and our results. */
 import { estimate, exact, inPercent, link, meanOf, percent, points } from '../format.ts';
-import { confirmedBy, holdsIf, type Paper, refutedBy, type ValuesAt } from '../paper.ts';
+import { confirmedBy, holdsIf, notAtOurSize, type Paper, refutedBy, type ValuesAt } from '../paper.ts';
 
 const remaining = (at: ValuesAt, rule: string): string =>
   exact(inPercent(at('breakdown', 'remaining', { rule, share: 0.45 })), 1);
@@ -75,7 +75,7 @@ export const bgmd: Paper = {
         paper: 'no value',
         ours: `${micros('blockMedian')} µs against ${micros('coordinateMedian')} µs; full median: ${micros('fullMedian')} µs`,
         experiments: ['survival'],
-        verdict: refutedBy('wallClock[rule: coordinateMedian] < wallClock[rule: blockMedian] significantly'),
+        verdict: notAtOurSize('wallClock[rule: coordinateMedian] < wallClock[rule: blockMedian] significantly'),
       },
       {
         claim: 'They are more accurate than the coordinate-wise median under bit flips.',
@@ -89,7 +89,7 @@ export const bgmd: Paper = {
         paper: 'from its accuracies, we derive 47 percentage points',
         ours: `by ${lead('additive')} on digits`,
         experiments: ['papers/robust-digits:medians'],
-        verdict: refutedBy('lead < 0.05 significantly where method == "coordinates" and kind == additive'),
+        verdict: notAtOurSize('lead < 0.05 significantly where method == "coordinates" and kind == additive'),
       },
       {
         claim: 'Under bit flips, the breakdown point is one half, with a robust memory.',

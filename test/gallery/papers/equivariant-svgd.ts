@@ -1,6 +1,6 @@
 /** Equivariant Stein variational gradient descent: the paper's claims and our results. */
 import { estimate, exact, link, percent } from '../format.ts';
-import { confirmedBy, type Paper, refutedBy, UNTESTABLE, UNTESTED } from '../paper.ts';
+import { confirmedBy, notAtOurSize, type Paper, UNTESTABLE, UNTESTED } from '../paper.ts';
 
 export const equivariantSvgd: Paper = {
   method: 'Equivariant Stein variational gradient descent',
@@ -44,7 +44,7 @@ export const equivariantSvgd: Paper = {
         paper: 'figures',
         ours: `error ${fewer('circleError', 'turning')}, against ${fewer('circleError', 'twenty')} with as many plain particles`,
         experiments: ['fewer'],
-        verdict: refutedBy('circleError[sampler: turning] > 0.5 * circleError[sampler: twenty]'),
+        verdict: notAtOurSize('circleError[sampler: turning] > 0.5 * circleError[sampler: twenty]'),
       },
       {
         claim: 'Invariant energy models generalize better.',
@@ -94,7 +94,7 @@ export const equivariantSvgd: Paper = {
         paper: 'figures',
         ours: `${estimate(bodies('correlation'), 2)}; without symmetry: ${estimate(bodies('correlation', 'plain'), 2)}`,
         experiments: ['papers/symmetric-models:bodies'],
-        verdict: refutedBy('correlation < 0.8 significantly'),
+        verdict: notAtOurSize('correlation < 0.8 significantly'),
       },
       {
         claim: 'It generates molecules.',

@@ -1,6 +1,6 @@
 /** Non-gradient manifold networks: the paper's claims and our results. */
 import { estimate, exact, inPercent, link, meanOf, percent } from '../format.ts';
-import { confirmedBy, holdsIf, type Paper, refutedBy } from '../paper.ts';
+import { confirmedBy, holdsIf, notAtOurSize, type Paper } from '../paper.ts';
 
 export const manifoldNetwork: Paper = {
   method: 'Non-gradient manifold networks',
@@ -40,7 +40,7 @@ export const manifoldNetwork: Paper = {
         paper: 'thousands',
         ours: `${estimate(steps('gradient descent'), 0)} full-batch steps for 75 %`,
         experiments: ['papers/manifold-tuning:iterations'],
-        verdict: refutedBy('steps[method: "gradient descent"] < 1_000 significantly'),
+        verdict: notAtOurSize('steps[method: "gradient descent"] < 1_000 significantly'),
       },
       {
         claim: 'It learns sooner than mini-batch Adam, at equal work.',
@@ -54,7 +54,7 @@ export const manifoldNetwork: Paper = {
         paper: 'higher accuracy',
         ours: `four iterations: ${after('manifold network', 164e6)}; Adam: ${after('mini-batch Adam', 164e6)}; ridge regression: ${after('ridge regression', 164e6)}, with under 2 % of the operations`,
         experiments: ['work'],
-        verdict: refutedBy(
+        verdict: notAtOurSize(
           'abs(lead) < 0.05 where rule == batchAdam and budget > 100 MFLOPs',
           'abs(lead) < 0.03 where rule == regression',
         ),

@@ -1,6 +1,8 @@
 /** MultiTree all-reduce: the paper's claims and our results. */
+import { readFileSync } from 'node:fs';
+import Papa from 'papaparse';
 import { exact, inPercent, link } from '../format.ts';
-import { compareGains, confirmedBy, type Paper, refutedBy, type ValuesAt } from '../paper.ts';
+import { compareGains, confirmedBy, notReproduced, type Paper, type ValuesAt } from '../paper.ts';
 
 const ALPHA_GO_ZERO_BYTES = 6_294_480;
 
@@ -24,6 +26,17 @@ const reductionsOf = (speedups: Speedups): readonly number[] => speedups.map((sp
 const both = (values: readonly number[], decimals: number): string =>
   values.map((value) => value.toFixed(decimals)).join(' and ');
 
+/** In %: how much faster messages are than packets in the authors' own simulator. */
+function gainInSimulator(topology: string, kibibytes: number): number {
+  const text = readFileSync('test/fixtures/multitree-simulator.csv', 'utf8');
+  const { data } = Papa.parse<Record<string, string>>(text, { header: true, comments: '#' });
+  const rows = data.filter((row) => row.topology === topology && Number(row.data_KiB) === kibibytes);
+  const cyclesOf = (algorithm: string): number => Number(rows.find((row) => row.algorithm === algorithm)?.total_cycles);
+  return Math.round(100 * (cyclesOf('multitree_beta') / cyclesOf('multitree_delta') - 1));
+}
+
+const gainsOnSmallTorus = (): readonly number[] => [32, 256, 2048].map((size) => gainInSimulator('torus4x4', size));
+
 export const multitree: Paper = {
   method: 'MultiTree all-reduce',
   example: 'multitree',
@@ -43,6 +56,7 @@ export const multitree: Paper = {
       at('papers/multitree:codesign', 'speedup', { design, size: ALPHA_GO_ZERO_BYTES })[0];
     const part = (design: string): string => speedupOf(design).toFixed(2);
     const flowControl = speedupOf('+ flow control') / speedupOf('+ scheduling');
+    const gains = [...gainsOnSmallTorus(), gainInSimulator('torus8x8', 32)];
     const packets = allReduceSpeedups(at, 'trees');
     const messages = allReduceSpeedups(at, 'treesInMessages');
     const training = trainingSpeedups(at, messages);
@@ -67,11 +81,11 @@ export const multitree: Paper = {
         paper: 'a gain',
         ours: `speedup at 6 MiB: ${part('+ scheduling')} with it, ${part('trees')} without`,
         experiments: ['papers/multitree:codesign'],
-        verdict: refutedBy('speedup[design: "+ scheduling"] < 1.02 * speedup[design: "trees"] where size > 1 MiB'),
+        verdict: notReproduced('speedup[design: "+ scheduling"] < 1.02 * speedup[design: "trees"] where size > 1 MiB'),
       },
       {
         claim: 'Message-based flow control suits large gradients.',
-        paper: '6 % faster',
+        paper: `6 % faster; in the authors' simulator, ${Math.min(...gains)} to ${Math.max(...gains)} % at smaller sizes`,
         ours: `${(100 * (flowControl - 1)).toFixed(0)} % faster; speedup at 6 MiB: ${part('+ flow control')} with it, ${part('+ scheduling')} without`,
         experiments: ['papers/multitree:codesign'],
         verdict: compareGains([flowControl], [1.06]),
@@ -106,10 +120,18 @@ export const multitree: Paper = {
       },
     ];
   },
+  notes() {
+    const [small, medium, large] = gainsOnSmallTorus();
+    return [
+      `**Flow control.** The authors' simulator has no run at our size. On a 4 x 4 torus, its gains are ${small}, ${medium} and ${large} % at 32 KiB, 256 KiB and 2 MiB. On 8 x 8, it gains ${gainInSimulator('torus8x8', 32)} % at 32 KiB.`,
+    ];
+  },
   limits: [
-    'Published speedups or reductions hold if all of ours are within 10 %, and do not hold if one is more than 10 % lower. Otherwise, "ours is higher": the gain exists, but its size is not reproduced. Five of the seven gradients are reduced to 5 to 7 MB. On a fat-tree, trees gain only for small messages.',
-    "Training times are for the best of seven models, without overlap. They divide the ring's time in `training` by the mean simulated speedups. The verdicts use messages, the paper's full design; with packets, both speedups are within 10 %. Communication is 2 to 77 % of a step here and 30 to 88 % in the paper, which is not explained. `percentages` inserts the published speedups, and is no evidence.",
-    "Scheduling is the estimated lockstep of the authors' simulator, not a barrier, and is tested only on this torus, with packets.",
+    "**Scheduling** is the estimated lockstep of the authors' simulator, not a barrier. It is tested only on this torus, with packets.",
+    '**Sizes.** Five of the seven gradients are reduced to 5 to 7 MB. On a fat-tree, trees gain only for small messages.',
+    "**Training times** are derived: we divide the ring's communication time in `training` by the mean simulated speedup. The table has the best of seven models, without overlap. Its verdicts are for messages, which are the paper's full design.",
+    '**An unexplained difference.** Communication is 2 to 77 % of a step here, and 30 to 88 % in the paper.',
+    'The experiment `percentages` inserts the published speedups, so it is no evidence for them.',
   ],
   checks:
     "The ring's times and the flits of rings and trees are within 0.3 % of closed forms. At 32 KiB, four of the five bars are within 0.7 % of the authors' simulator. The times of trees without scheduling, and of larger sizes, are only checked against a lower bound.",

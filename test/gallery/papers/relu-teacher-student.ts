@@ -1,16 +1,18 @@
 /** Two-layer ReLU teacher and student: the paper's claims and our results. */
-import { countOf } from '../format.ts';
-import { confirmedBy, type Paper } from '../paper.ts';
+import { countOf, estimate } from '../format.ts';
+import { confirmedBy, notAtOurSize, type Paper } from '../paper.ts';
 
 export const reluTeacherStudent: Paper = {
   method: 'Two-layer ReLU teacher and student',
   example: 'relu-teacher-student',
   venue: 'ICML 2021',
-  quoted: { width: ['found'], signs: ['found'] },
+  quoted: { width: ['found'], signs: ['found'], controls: ['found', 'meanAngle'] },
   figure: { experiment: 'width' },
   setting: 'A teacher with 3 neurons in 4 dimensions. A run recovers it if its error falls below 0.001.',
   claims(at) {
     const found = (experiment: string, students: number): string => countOf(at(experiment, 'found', { students }));
+    const foundWith = (method: string): string => countOf(at('controls', 'found', { method }));
+    const angleWith = (method: string): string => estimate(at('controls', 'meanAngle', { method }), 3);
     return [
       {
         claim: 'With regularization, enough neurons and norm-dependent steps, a student recovers its teacher.',
@@ -26,10 +28,31 @@ export const reluTeacherStudent: Paper = {
         experiments: ['signs'],
         verdict: confirmedBy('mean(found)[students: 12] > mean(found)[students: 3] significantly'),
       },
+      {
+        claim: 'Control: recovery needs the regularization.',
+        paper: 'an assumption of the theorem',
+        ours: `${foundWith('no penalty')} runs without it, ${foundWith('paper')} with it`,
+        experiments: ['controls'],
+        verdict: notAtOurSize('mean(found) >= 0.9'),
+      },
+      {
+        claim: "Control: the regularization aligns the student's neurons with the teacher's.",
+        paper: 'no value',
+        ours: `mean angle in radians: ${angleWith('paper')} with it, ${angleWith('no penalty')} without`,
+        experiments: ['controls'],
+        verdict: confirmedBy('meanAngle[method: "paper"] < meanAngle[method: "no penalty"] significantly'),
+      },
+      {
+        claim: 'Control: recovery needs norm-dependent steps.',
+        paper: 'an assumption of the theorem',
+        ours: `${foundWith('plain steps')} runs with plain steps, at a mean angle of ${angleWith('plain steps')}`,
+        experiments: ['controls'],
+        verdict: notAtOurSize('mean(found) >= 0.9'),
+      },
     ];
   },
   limits: [
-    'No control tests recovery without regularization or with plain steps, so neither is shown to be necessary. `bias` only varies a positive penalty, and `invariance` only shows that rescaling a neuron affects plain steps, but not norm-dependent ones.',
+    'The theorem does not say that its assumptions are necessary. Our neurons start with equal inner and outer norms, where both kinds of steps nearly coincide. `invariance` shows that they differ for rescaled neurons.',
     'Signs explain most of the figure: they never change, and 3 random signs suit the teacher with a probability of only 3/8.',
     "The theorem's constants are not tested. The form of the step size is derived from its invariances.",
   ],
