@@ -20,12 +20,19 @@ describe('the README', () => {
     }),
   );
 
-  itLong('quotes what `syncline explain` says about the points at 64 MiB', () =>
-    inFolder(files, async ({ call }) => {
-      const { stdout } = await call(['explain', 'readme.syncline', '--set', 'size=64 MiB', '--format', 'json']);
-      assert.equal(/^> (.*)/m.exec(readme)?.[1], JSON.parse(stdout).comparison, 'run `npm run docs`');
-    }),
-  );
+  for (const file of ['README.md', 'docs/tutorial/study.md']) {
+    itLong(`has the answer and the explanation that the study of ${file} gives`, () => {
+      const page = readFileSync(file, 'utf8');
+      const [answer, explanation] = [...page.matchAll(/^> (.*)/gm)].map(([, quoted]) => quoted);
+      return inFolder({ 'a.syncline': blocksOf(page, 'syncline').join('\n') }, async ({ call }) => {
+        const study = ['a.syncline', 'study', '--format', 'json'];
+        const report = JSON.parse((await call(['run', ...study])).stdout);
+        assert.equal(report.answer.text.slice(0, answer.length), answer);
+        const explained = JSON.parse((await call(['explain', ...study, '--point', '1', '--point', '2'])).stdout);
+        assert.equal(explained.comparison.slice(0, explanation.length), explanation);
+      });
+    });
+  }
 
   itLong('has a plugin that halves the learning rate', () => {
     const [plugin] = blocksOf(readme, 'ts');

@@ -15,7 +15,6 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { COMMANDS_PAGE, commandsPage } from './commands-page.ts';
 import { EXAMPLES_PAGE, examplesPage } from './examples-page.ts';
 import { EXPORT_PAGE, withExportTables } from './export-page.ts';
-import { explainedReadme } from './readme-explanation.ts';
 
 const FOLDER = 'docs/reference';
 
@@ -38,4 +37,3 @@ writeFileSync('docs/reference/plugin-api.md', withExports(readFileSync('docs/ref
 writeFileSync(EXPORT_PAGE, await withExportTables(readFileSync(EXPORT_PAGE, 'utf8')));
 writeFileSync(COMMANDS_PAGE, commandsPage());
 writeFileSync(EXAMPLES_PAGE, examplesPage());
-writeFileSync('README.md', await explainedReadme(readFileSync('README.md', 'utf8')));

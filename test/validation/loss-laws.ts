@@ -105,7 +105,7 @@ const ofLoss = runs
 const SEEN: Readonly<Record<string, string>> = {
   batch: 'no',
   DiLoCo: 'yes',
-  'DiLoCo, another laboratory': 'only by its range',
+  'DiLoCo, another laboratory': 'only to choose the uncertainty range',
   Muon: 'yes',
   SOAP: 'yes',
 };

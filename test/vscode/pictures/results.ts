@@ -68,7 +68,7 @@ export const RESULTS: readonly Picture[] = [
     file: 'docs/images/time-to-loss.png',
     viewport: { width: 1360, height: 720 },
     async take(stage, file) {
-      await runBeside(stage, 'local-sgd.syncline', exampleIn('README.md', 'periods'), 840);
+      await runBeside(stage, 'study.syncline', exampleIn('README.md', 'study'), 840);
       await captureEditors(stage, file);
     },
   },
