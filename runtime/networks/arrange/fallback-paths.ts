@@ -51,7 +51,7 @@ function extended(network: Network, fallbackPaths: FallbackPaths): Network {
   const counts = { nSwitches, nLinks: from.length + links.length };
   const built = buildNetwork({ ...shape, ...structure, ...counts }, interfaces, (add) => {
     for (const link of from.keys()) add(from[link], to[link], bandwidth[link], latency[link], linkClass?.[link]);
-    for (const link of links) add(link.from, link.to, link.bandwidth, link.latency, link.linkClass);
+    for (const link of links) add(link.from, link.to, link.bandwidth, link.latency);
   });
   return {
     ...built,

@@ -45,7 +45,7 @@ export function spinesBetweenRails(values: PodValues): FallbackPaths | undefined
   const { nRanks, nSwitches } = podShape(values);
   const spines = nRanks + nSwitches;
   const nPorts = nUnits > 1 ? nUnits : values.nodes;
-  const cable = { bandwidth: nPorts * values.networkBandwidth, latency: 0, linkClass: 'fabric' };
+  const cable = { bandwidth: nPorts * values.networkBandwidth, latency: 0 };
   const links: FallbackLink[] = [];
   for (let top = spines - values.gpus * Math.max(1, nSpines); top < spines; top++) {
     links.push({ ...cable, from: top, to: spines }, { ...cable, from: spines, to: top });

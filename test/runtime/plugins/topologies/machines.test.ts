@@ -22,11 +22,13 @@ describe('machines by name', () => {
     assert.deepEqual(speeds('mi300x'), [64e9, 50e9]);
   });
 
-  it('are the same as a superpod with these speeds', () => {
+  it('are the same as a superpod with these speeds, apart from the spines between rails', () => {
     const pod = kindOf('superpod');
     const usual = Object.fromEntries(Object.entries(pod.params).map(([param, { default: value }]) => [param, value]));
     const speeds = { bandwidth: 300e9, latency: 500e-9, networkBandwidth: 25e9, networkLatency: 2e-6 };
-    assert.deepEqual(machine('a100', 4), pod.build({ ...usual, ...speeds, nodes: 4 }));
+    const { fallbackPaths, ...cables } = machine('a100', 4);
+    assert.equal(fallbackPaths?.kind, 'spines');
+    assert.deepEqual(cables, pod.build({ ...usual, ...speeds, nodes: 4 }));
   });
 
   it('reduce in the switches of nodes, not in those between nodes', () => {
