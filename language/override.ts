@@ -6,7 +6,6 @@
 import {
   type AstNode,
   EmptyFileSystem,
-  GrammarUtils,
   type LangiumCoreServices,
   type Lexer,
   type ParseResult,
@@ -22,6 +21,7 @@ import { code } from './semantics/issues.ts';
 import { itemsOfAxis } from './semantics/lines/axis-items.ts';
 import { nearest } from './semantics/names/nearest.ts';
 import { isCallee } from './semantics/names/resolve.ts';
+import { spanOf } from './semantics/span.ts';
 import { isWrittenList } from './semantics/values/is-list-value.ts';
 import { explainCharacter } from './syntax/explain-character.ts';
 import { explainParserError } from './syntax/explain-parser-error.ts';
@@ -133,10 +133,8 @@ function editsFor(setting: Setting, model: ast.Model, experiment: string | undef
   const written = value.$cstNode?.text ?? '';
   const isList = value.operator || ast.isList(value.start) || isConstantList(value.start, lets);
   return [
-    ...constants.map((node) => edit(setting, node, 'value', written)),
-    ...axes.map((node) =>
-      edit(setting, node, 'values', itemsNamed(value, node) ?? (isList ? written : `[${written}]`)),
-    ),
+    ...constants.map((node) => edit(setting, node.value, written)),
+    ...axes.map((node) => edit(setting, node.values, itemsNamed(value, node) ?? (isList ? written : `[${written}]`))),
   ];
 }
 
@@ -229,9 +227,9 @@ function unknown(name: string, known: readonly string[]): string {
   return `there is no constant and no axis \`${name}\` in the file${hint}${near.length > 0 ? '?' : ''}`;
 }
 
-function edit(setting: Setting, node: AstNode, property: string, text: string): Edit {
-  const found = GrammarUtils.findNodeForProperty(node.$cstNode, property);
-  return { setting, start: found?.offset ?? 0, end: found?.end ?? 0, text };
+function edit(setting: Setting, node: AstNode | undefined, text: string): Edit {
+  const found = node && spanOf(node);
+  return { setting, start: found?.start ?? 0, end: found?.end ?? 0, text };
 }
 
 function apply(text: string, edits: readonly Edit[]): Overridden {

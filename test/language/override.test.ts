@@ -39,6 +39,12 @@ function refusal(...texts: string[]): string {
 }
 
 describe('override', () => {
+  it('replaces a range, but no part of a tuple', () => {
+    assert.equal(set('let ks = 1 .. 3 // few', 'ks=2 ..< 9'), 'let ks = 2 ..< 9 // few');
+    assert.equal(set('let k = (1 + 2) * 3 - 2 ^ 2 // five', 'k=4'), 'let k = 4 // five');
+    assert.throws(() => set('let (a, b) = (1, 2)', 'a=3'), /cannot be set alone/);
+  });
+
   it('restores the quotes that a shell removes from a text', () => {
     const device = (value: string, rest = '') =>
       set(`${rest}\nlet device = "cuda"`, `device=${value}`).split('device = ')[1];

@@ -101,7 +101,7 @@ function printStatement(node: ast.Statement): string {
     const unit = node.inEpochs ? ' epochs' : node.inRounds ? ' rounds' : node.inSteps ? ' steps' : '';
     const count = node.count ? ` for ${print(node.count)}${unit}` : '';
     const limit = node.limit ? ` within ${print(node.limit)}${unit}` : '';
-    return `train ${print(node.problem)} with ${print(node.optimizer)}${where}${count}${optional('until', node.until)}${limit}`;
+    return `train ${print(node.problem)} with ${print(node.optimizer)}${where}${count}${optional('until', node.until)}${optional('every', node.interval)}${limit}`;
   }
   if (ast.isPretrain(node)) {
     const parts = `with ${print(node.division)} on ${print(node.topology)}${optional('using', node.algorithm)}`;

@@ -35,7 +35,7 @@ export function chartEdit(
     const name = argument.name ?? paramAt(argument, catalog)?.name;
     if (name === undefined) return undefined;
     const gap = text.slice((separators[i - 1] ?? opening).end, argument.$cstNode!.offset);
-    args.set(name, { gap, value: GrammarUtils.findNodeForProperty(argument.$cstNode, 'value')!.text });
+    args.set(name, { gap, value: argument.value.$cstNode!.text });
   }
   const [first, ...others] = args.values();
   const newLine = /\r?\n[ \t]*$/.exec((others.at(-1) ?? first)?.gap ?? '')?.[0];

@@ -82,6 +82,21 @@ describe('syncline dap', () => {
     assert.match(await client.move('next'), /run allreduce/);
   });
 
+  itLong('stops in a filtered loop, and reads unpacked names and ranges', async () => {
+    const method = `optimizer o {
+      let (g, rate) = (gradient, 0.1)
+      let (low, high) = 2 .. 3
+      for k in 0 .. high if k > low {
+        x = x - rate * g / k
+      }
+    }\n`;
+    client = startAdapter(SETUP + method + train('o'));
+    assert.match(await client.start([{ at: 'let (g, rate)' }, { at: 'x = x - rate' }]), /^breakpoint/);
+    assert.match(await client.move('continue'), /x = x - rate/);
+    assert.equal((await client.variables('Variables')).k, '3');
+    assert.equal(await client.evaluate('sum(low .. high) * rate'), '0.5');
+  });
+
   itLong('stops in the functions of a method, whether they are inlined or called', async () => {
     const functions = `fn halved(v: vector) {\n  let half = v / 2\n  return half\n}
       fn bits(k: count) {\n  let count = 0\n  while 2 ^ count <= k { count = count + 1 }\n  return count\n}

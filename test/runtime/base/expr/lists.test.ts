@@ -82,9 +82,10 @@ describe('items', () => {
     const list: Value = [5, [6, 7]];
     assert.equal(itemAt(list, 0), 5);
     assert.deepEqual(itemAt(list, 1), [6, 7]);
-    for (const index of [2, 0.5, Number.NaN]) {
+    for (const index of [2, Number.NaN]) {
       assert.throws(() => itemAt(list, index), new EvaluationError(`expected an index in 0 .. 1, found ${index}`));
     }
+    assert.throws(() => itemAt(list, 0.5), /in 0 \.\. 1, found 0\.5; integer division is written `div`/);
     assert.throws(() => itemAt(list, -1), /in 0 \.\. 1, found -1; to count from the end/);
     assert.throws(() => itemAt(3, 0), new EvaluationError('an index needs a list, found 3'));
   });
