@@ -63,11 +63,11 @@ export function findConstantSpans({ instructions, inputs, variables }: Program, 
   function search(block: Block, isInPart: boolean): void {
     for (let k = 0; k < block.length; k++) {
       const span = spanFrom(block, k, isInPart);
-      if (!span) {
-        if (block[k].do !== 'once')
-          for (const inner of blocksOf(block[k])) search(inner, isInPart || block[k].do === 'each');
-        continue;
+      // The loops of a span can contain further spans, such as a list of the file. Its variables are not yet constant there.
+      for (const one of span?.instructions ?? [block[k]]) {
+        for (const inner of blocksOf(one)) search(inner, isInPart || one.do === 'each');
       }
+      if (!span) continue;
       spans.set(block[k], span);
       for (const one of span.written) {
         constants.add(one);

@@ -270,8 +270,8 @@ export function createLossCompiler(machine: Machine): (block: Block, constants?:
   }
 
   /** The span gets its own tape, so that its tensors stay valid. */
-  function compileConstant({ instructions, written }: ConstantSpan): Step {
-    const run = compileBlock(instructions);
+  function compileConstant({ instructions, written }: ConstantSpan, constants?: ConstantSpans): Step {
+    const run = compileBlock(instructions, constants, true);
     const slots = written.map(slot);
     let values: readonly unknown[] | undefined;
     return (evaluation) => {
@@ -281,13 +281,13 @@ export function createLossCompiler(machine: Machine): (block: Block, constants?:
     };
   }
 
-  function compileBlock(block: Block, constants?: ConstantSpans): Step {
+  function compileBlock(block: Block, constants?: ConstantSpans, isSpan = false): Step {
     const steps: Step[] = [];
     const places: number[] = [];
     for (let k = 0; k < block.length; ) {
-      const span = constants?.get(block[k]);
+      const span = isSpan ? undefined : constants?.get(block[k]);
       interpreter.at = block[k].at;
-      steps.push(span ? compileConstant(span) : compileInstruction(block[k], constants));
+      steps.push(span ? compileConstant(span, constants) : compileInstruction(block[k], constants));
       places.push(block[k].at);
       k += span?.instructions.length ?? 1;
     }

@@ -21,6 +21,8 @@ import type { Host } from '../words/word.ts';
 /** Follows what the values of a program wait for. Its functions wrap compiled instructions. */
 export interface Tracker {
   instruction(instruction: Instruction, run: Execute): Execute;
+  /** Like literals, these variables wait only for the conditions around them. */
+  constants(variables: readonly Variable[], run: Execute): Execute;
   /** `body` runs once for each layer or neuron. */
   part(each: InstructionOf<'each'>, body: Execute): Execute;
   step(run: Execute): Execute;

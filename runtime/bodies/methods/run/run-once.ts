@@ -2,11 +2,7 @@
 import type { ConstantSpan } from '../constant-spans.ts';
 import type { Execute, Machine } from './machine.ts';
 
-export function runOnce(
-  { instructions, written, dependsOnWorker }: ConstantSpan,
-  run: Execute,
-  machine: Machine,
-): Execute {
+export function runOnce({ written, dependsOnWorker }: ConstantSpan, run: Execute, machine: Machine): Execute {
   const { frames, tracker } = machine;
   const slots = written.map(machine.slot);
   const isShared = !dependsOnWorker && written.every(({ form }) => form === 'plain');
@@ -20,7 +16,7 @@ export function runOnce(
     source ??= workers[0];
     for (const worker of workers) for (const slot of slots) frames[worker][slot] = frames[source][slot];
   }
-  let execute: Execute = (workers) => {
+  const execute: Execute = (workers) => {
     if (nLacking === 0 || workers.every((worker) => hasValues[worker])) return;
     const lacking = workers.filter((worker) => !hasValues[worker]);
     if (isShared) share(lacking);
@@ -28,8 +24,5 @@ export function runOnce(
     for (const worker of lacking) hasValues[worker] = 1;
     nLacking -= lacking.length;
   };
-  // Like literals, the values wait only for the conditions around them.
-  const literal = { do: 'set', at: instructions[0].at, value: { op: 'literal', value: 0 }, declares: true } as const;
-  if (tracker) for (const target of written) execute = tracker.instruction({ ...literal, target }, execute);
-  return execute;
+  return tracker?.constants(written, execute) ?? execute;
 }

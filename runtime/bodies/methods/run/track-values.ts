@@ -145,6 +145,15 @@ export function createTracker(machine: Machine): Tracker | undefined {
         if (around.after.length > 0) restore(one.outer, around.after);
       };
     },
+    constants(variables, run) {
+      const written = variables.map(marksOf);
+      return (workers) => {
+        run(workers);
+        for (const [k, one] of variables.entries()) {
+          for (const w of workers) written[k][w] = one.form === 'vectors' ? listOf(one, w, control[w]) : control[w];
+        }
+      };
+    },
     // A layer does not wait for what earlier layers have written to their parts of a vector.
     part({ outer, states }, body) {
       const kept = new Map<number, Mark[][]>();

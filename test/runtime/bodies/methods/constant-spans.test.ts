@@ -85,6 +85,14 @@ describe('constant calls in a body', () => {
     assert.equal((await changesOf(statements))[0], 15 + 14 + 13 + 3);
   });
 
+  it('can be nested in a constant loop', async () => {
+    const value = 'sum([inlined(n) + inlined(k) for k in 1 .. 4])';
+    assert.equal((await changesOf(`x = x + ${value}`))[1], 3 * (4 * 5050 + 20));
+    const problem = `${SUMS}\nproblem own(n: count) {\nstate w = zeros(1)\nloss = sum(w) * ${value}\n}`;
+    const [{ rows }] = await trainEach(problem, 'train rule with sgd(1) for 3 steps', ['own(100)']);
+    assert.equal(rows[0][0], -3 * (4 * 5050 + 20));
+  });
+
   it('draw new random numbers in each step', async () => {
     const statements =
       'let drawn = sum([random() for k in 1 .. 2])\nstate first = drawn\nx = x + (if first == drawn then 1 else 0)';
