@@ -1,8 +1,8 @@
 /** Lets a new plugin package use a copy of the extension's type declarations while Syncline is not installed with npm. */
 import path from 'node:path';
 
-/** The declarations in the extension, and their copy in the package. */
-export const TYPES = { source: 'dist/types/runtime', copy: '.syncline-types' };
+/** The declarations in the npm package, their texts by path in the extension, and their copy in a new package. */
+export const TYPES = { source: 'dist/types/runtime', packed: 'dist/plugin-types.json', copy: '.syncline-types' };
 
 /** The field `exports` of Syncline's manifest. */
 export type PackageExports = Readonly<Record<string, string | { readonly types: string }>>;

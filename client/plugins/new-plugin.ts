@@ -47,7 +47,7 @@ export async function newPlugin(
   const fileAt = (path: string): vscode.Uri => vscode.Uri.joinPath(folderOf(name), path);
   for (const [path, text] of Object.entries(syncline ? files : withBundledTypes(files, exported)))
     await vscode.workspace.fs.writeFile(fileAt(path), Buffer.from(text));
-  if (!syncline) await vscode.workspace.fs.copy(vscode.Uri.joinPath(extensionUri, TYPES.source), fileAt(TYPES.copy));
+  if (!syncline) await unpackTypes(vscode.Uri.joinPath(extensionUri, TYPES.packed), fileAt(TYPES.copy));
   if (isRegistered) await register(parent, `./${packageNameOf(name)}/src/${name}.ts`);
   const source = fileAt(`src/${name}.ts`);
   await vscode.window.showTextDocument(source, { preview: false });
@@ -114,4 +114,11 @@ const exists = (uri: vscode.Uri): Thenable<boolean> =>
 async function offerFolder(folder: vscode.Uri, message: string): Promise<void> {
   if (await vscode.window.showInformationMessage(message, 'Open Folder'))
     await vscode.commands.executeCommand('vscode.openFolder', folder, { forceNewWindow: true });
+}
+
+async function unpackTypes(packed: vscode.Uri, folder: vscode.Uri): Promise<void> {
+  const { fs } = vscode.workspace;
+  const texts: Readonly<Record<string, string>> = JSON.parse(new TextDecoder().decode(await fs.readFile(packed)));
+  for (const [path, text] of Object.entries(texts))
+    await fs.writeFile(vscode.Uri.joinPath(folder, path), Buffer.from(text));
 }

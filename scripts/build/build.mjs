@@ -18,7 +18,7 @@ import { generateParser } from '../generate/generate-parser.mjs';
 import { brotliOfNode } from './brotli-of-node.mjs';
 import { BUNDLES, COMMAND, SEALED } from './bundles.mjs';
 import { thirdPartyNotices } from './third-party-notices.mjs';
-import { writeTypes } from './write-types.mjs';
+import { packTypes, writeTypes } from './write-types.mjs';
 
 const DIST = 'dist';
 const minify = process.argv.includes('--minify');
@@ -82,6 +82,7 @@ if (wanted.length === 0 || wanted.includes(TYPES)) {
       `export * from '${path.posix.relative(from, source)}';\n`,
     );
   }
+  packTypes(`${folder}/runtime`, `${out}/plugin-types.json`);
   // Extensions in CommonJS need a `.d.cts` file, because they cannot import the types of an ES module.
   copyFileSync(`${folder}/client/api.d.ts`, `${folder}/client/api.d.cts`);
 }

@@ -36,6 +36,20 @@ export function writeTypes(folder, entries) {
 }
 
 /**
+ * Writes the declarations of a folder into one JSON file, by their paths. A ZIP archive compresses each file alone, so
+ * hundreds of small ones would take twice the space in the extension.
+ * @param {string} folder
+ * @param {string} file
+ */
+export function packTypes(folder, file) {
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /\.d\.m?ts$/.test(name));
+  const texts = names
+    .sort()
+    .map((name) => [name.replaceAll(path.sep, '/'), readFileSync(path.join(folder, name), 'utf8')]);
+  writeFileSync(file, JSON.stringify(Object.fromEntries(texts)));
+}
+
+/**
  * The entries and all files that they import, directly or not. `textOf` is the file whose text has the imports of a
  * source.
  */

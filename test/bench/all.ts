@@ -65,8 +65,8 @@ const FIGURES = [
   'server-start.ts',
   'open-file.ts',
 ];
-/** All their rows have fixed limits. */
-const WITHOUT_RELEASE = ['authoring.ts', 'best.ts', 'estimates.ts'];
+/** These measure quality, not costs. */
+const WITHOUT_RELEASE = ['added-tests.ts', 'authoring.ts', 'best.ts', 'estimates.ts'];
 /** A single pair cannot tell a regression from noise. */
 const PAIRS_FOR_REGRESSION = 3;
 
