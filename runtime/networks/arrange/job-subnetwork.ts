@@ -30,6 +30,7 @@ export function jobSubnetwork(network: Network, kept: readonly number[]): Requir
   return {
     network: {
       ...built,
+      ...(network.fallbackPaths?.kind === 'pcie' && { isPartOfServer: true }),
       ...(reduces && { reducers: canReduce }),
       ...(isInsideHost && { isInsideHost: Uint8Array.from(own, (link) => isInsideHost[link]) }),
       ...(rated && { rated: Float64Array.from(own, (link) => rated[link]) }),

@@ -149,16 +149,20 @@ function findingsIn(file: GraphFile, values: Values): readonly Finding[] {
       { code: 'topology/file', message: 'a network needs at least one rank, found none in the file', param: 'file' },
     ];
   }
+  const hasRawSpeeds = links.some(({ defaultBandwidth }) => defaultBandwidth !== undefined);
   const without = links.find((link) => (link.bandwidth ?? link.defaultBandwidth) === undefined);
   if (without && values.bandwidth === 0) {
     const { medium, line } = without;
+    const hint = medium ? 'add `bandwidth: 25 GB/s` here' : 'add `bandwidth: 16 GB/s`, in the file or here';
     return [
       {
         code: 'topology/file',
         message: `the file has no bandwidth for ${medium ?? `the link on line ${line}`}`,
-        hint: medium ? 'add `bandwidth: 25 GB/s` here' : 'add `bandwidth: 16 GB/s`, in the file or here',
+        hint: hasRawSpeeds
+          ? 'give this edge a `LinkSpeedRaw` in bit/s; the argument `bandwidth` would replace all speeds'
+          : hint,
         param: 'file',
-        addArgument: { name: 'bandwidth', text: medium ? '25 GB/s' : '16 GB/s' },
+        ...(!hasRawSpeeds && { addArgument: { name: 'bandwidth', text: medium ? '25 GB/s' : '16 GB/s' } }),
       },
     ];
   }
@@ -169,7 +173,7 @@ function findingsIn(file: GraphFile, values: Values): readonly Finding[] {
     const message = `expected a path between all ranks, found none from rank ${unconnected[0]} to rank ${unconnected[1]}`;
     return [{ code: 'topology/disconnected', message, hint: 'add the missing link to the file', param: 'file' }];
   }
-  const replacesSpeeds = values.bandwidth > 0 && links.some(({ defaultBandwidth }) => defaultBandwidth !== undefined);
+  const replacesSpeeds = values.bandwidth > 0 && hasRawSpeeds;
   return [
     ...withoutEffect(file, values),
     ...[...notes, ...(replacesSpeeds ? [REPLACED_SPEEDS] : [])].map(

@@ -38,7 +38,7 @@ The ring only sends in one direction. It uses a quarter of the links of a 2D tor
 whose GPUs have one NIC each, ring k uses rail k. With c NICs of bandwidth B, and NVLink that is faster than all NICs
 together, large messages take \`2 (n - 1) S / (n c B)\`. On grids, the rings alternate in direction. If all pairs of ranks have a link,
 n - 1 rings share none (n - 2 on 4 and 6 ranks), and reach the bound \`2 S / (n B)\`. Channels skip a ring with a slow cable if sharing another one is faster.
-On a network with several planes, the rings take them in turn. On other direct cables between up to 32 ranks, such as the NVLinks of a DGX-1V,
+On a network with several planes, the rings take them in turn. On other direct cables between up to 32 ranks, such as the NVLinks of an imported server,
 the search of \`nccl\` finds a ring for each channel. These rings run where they are faster, except with \`order: rank\`.
 
 **Large clusters** On large predefined machines, only two nodes are simulated, which gives the same time by symmetry. With channels, it is an estimate

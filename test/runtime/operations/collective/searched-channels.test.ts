@@ -13,6 +13,14 @@ describe('channels on a DGX-1V', () => {
     await assertTime('allreduce 1 GB on server using ring(channels: 6)', onRings(6));
   });
 
+  itLong('are searched on an imported server whose NVLinks form a grid', async () => {
+    await assertTime('allreduce 1 GB on fromFile("./p100.txt") using ring(channels: 4)', onRings(4));
+    await assertTime(
+      'allreduce 1 GB on placed(fromFile("./p100.txt"), [0, 1, 2, 3]) using ring(channels: 6)',
+      1.5 / (3 * 25),
+    );
+  });
+
   it('share one ring in the order of the ranks', async () => {
     const { time } = await runOnServers('allreduce 1 GB on server using ring(order: rank, channels: 6)');
     assert.ok(time >= onRings(1) * 0.999);
