@@ -19,8 +19,8 @@ export function historyStride(facts: ProblemFacts, nWorkers: number, nSteps: num
 }
 
 /** A history is not worth thinning below these multiplications, plus this share of the work of the gradients. */
-const NEGLIGIBLE_WORK = 5e5;
-const NEGLIGIBLE_SHARE = 0.02;
+const NEGLIGIBLE_WORK = 1e6;
+const NEGLIGIBLE_SHARE = 0.01;
 
 /** Whether the samples at `stride` exceed their share of the run, because `historyWork` ignores the size of the data. */
 export function areSamplesCostly(facts: ProblemFacts, nWorkers: number, nSteps: number, stride: number): boolean {
