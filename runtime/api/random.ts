@@ -29,6 +29,11 @@ export interface RandomStream {
    */
   nextSample?(count: number, dataset: number): number;
   /**
+   * Present if the problem has `sharesDraws` and several workers. Call it once per gradient or loss. The k-th call gives
+   * every worker the same stream for each name of a place in the loss.
+   */
+  nextShared?(): (place: string) => RandomStream;
+  /**
    * `save` returns the state of the stream. After `resume` with that state, a stream returns the same numbers again.
    */
   save(): readonly number[];

@@ -6,6 +6,7 @@ import type { Setting } from '../../api/method.ts';
 import type { Problem, SampleSelection } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
 import { createStream, workerPurpose } from '../../base/random/random-stream.ts';
+import { withSharedDraws } from '../../base/random/shared-draws.ts';
 import { withReshuffling } from '../../training/methods/data/reshuffling.ts';
 import type { Host, Training } from '../methods/words/word.ts';
 
@@ -16,23 +17,33 @@ export interface StepStart {
   readonly samples: readonly (readonly number[])[];
   /** Whether these streams draw without replacement. */
   readonly reshuffles?: boolean;
+  /** Whether these streams have `nextShared`. */
+  readonly sharesDraws?: boolean;
   readonly iterates: () => readonly Float64Array[];
   /** A second instance of the problem of the run. */
   problem(): Problem;
 }
 
-export function sandboxOf(host: Host, { seed, step, samples, iterates, problem, reshuffles }: StepStart): Host {
+export function sandboxOf(host: Host, start: StepStart): Host {
+  const { seed, step, samples, iterates, problem, reshuffles, sharesDraws } = start;
   const streams = new Map<string, RandomStream>();
+  const create = (purpose: string, name: string): RandomStream => {
+    const created = createStream(seed, purpose.startsWith('fixed') ? 0 : step, name);
+    return sharesDraws && purpose === 'sample'
+      ? withSharedDraws(created, { seed, repeat: step, purpose: 'sandbox' })
+      : created;
+  };
   const stream = (purpose: string, worker = 0): RandomStream => {
     const name = `sandbox ${workerPurpose(purpose, worker)}`;
-    const known = streams.get(name) ?? createStream(seed, purpose.startsWith('fixed') ? 0 : step, name);
+    const known = streams.get(name) ?? create(purpose, name);
     streams.set(name, known);
     return known;
   };
   /** Unless it is fresh, the batch is the worker's first one in this step. */
   const batchOf = (worker: number, isFresh: boolean): RandomStream => {
     if (isFresh) return stream('sample', worker);
-    const again = reshuffles ? withReshuffling(stream('same sample')) : stream('same sample');
+    const own = reshuffles ? withReshuffling(stream('same sample')) : stream('same sample');
+    const again = sharesDraws ? withSharedDraws(own, { seed }) : own;
     again.resume(samples[worker]);
     return again;
   };

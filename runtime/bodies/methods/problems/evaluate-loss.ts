@@ -48,6 +48,7 @@ export function createLossCompiler(machine: Machine): (block: Block, constants?:
   const [frame] = machine.frames;
   const lossOnly = lossOnlyFormulas(program);
   const calls = new Map<Instruction, Step>();
+  let nRandomCalls = 0;
 
   /** For conditions, indices and ranges, which have no derivative. */
   function compilePlain(expr: Expr): () => unknown {
@@ -153,6 +154,7 @@ export function createLossCompiler(machine: Machine): (block: Block, constants?:
     const isShared = isPure(word) && !word.calls;
     // Shared random values are drawn by one call for each shape, so that all workers get the same fixed values.
     const sharedFlag = word.isRandom ? word.params.findIndex(({ name }) => name === 'shared') : -1;
+    const randomIndex = word.isRandom ? nRandomCalls++ : -1;
     const ownerOf = (values: readonly unknown[], worker: number): string | number =>
       sharedFlag >= 0 && values[sharedFlag] ? `shared ${values.filter((value) => !isTensor(value))}` : worker;
     const general = ({ worker, tape }: Evaluation): unknown => {
@@ -162,7 +164,7 @@ export function createLossCompiler(machine: Machine): (block: Block, constants?:
       const key = isShared ? 0 : keepsState ? `${ownerOf(values, worker)} ${machine.pass}` : worker;
       let call = started.get(key);
       if (!call) {
-        call = word.start?.({ host, worker, isOwn: true }) as Call;
+        call = word.start?.({ host, worker, isOwn: true, place: `${randomIndex} ${machine.pass}` }) as Call;
         started.set(key, call);
       }
       const result = call(...(values as never[]));

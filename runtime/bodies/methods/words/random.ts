@@ -18,10 +18,12 @@ const OPTIONS: readonly WordParam[] = [
 ];
 
 /** The shared stream is that of the random times of built-in methods, so that a body can have the same times. */
-const streamOf = ({ host, worker }: Site, isShared: boolean, isFixed: boolean): RandomStream =>
-  isShared
-    ? host.stream(isFixed ? 'fixed for all' : 'clock', 0, true)
-    : host.stream(isFixed ? 'fixed' : 'noise', worker);
+function streamOf(site: Site, isShared: boolean, isFixed: boolean, sharedPurpose = 'clock'): RandomStream {
+  const { host, worker, place = '' } = site;
+  if (!isShared) return host.stream(isFixed ? 'fixed' : 'noise', worker);
+  if (isFixed) return host.stream('fixed for all', 0, true);
+  return host.sharedStream?.(place) ?? host.stream(sharedPurpose, 0, true);
+}
 
 const COMMON: Pick<Word, 'place' | 'isRandom' | 'keepsState' | 'in'> = {
   place: ({ shared }) => (shared === true ? 'common' : 'own'),
@@ -100,7 +102,7 @@ export const RANDOM_WORDS: readonly Word[] = [
       return ({ data }: Tensor, count: number, isShared: boolean, isFixed: boolean) => {
         if (isFixed && out.rows > 0) return out;
         // The shared stream is that of built-in random features, so that a body can draw the same ones.
-        const random = isShared && !isFixed ? site.host.stream('features', 0, true) : streamOf(site, isShared, isFixed);
+        const random = streamOf(site, isShared, isFixed, 'features');
         const [sums, drawn] = [cumulatedWeights(data), reshape(out, count, 1)];
         for (let i = 0; i < count; i++) drawn[i] = drawIndex(sums, random);
         return out;
