@@ -16,7 +16,7 @@ export const myKind = defineAggregator({
   examples: ['myKind'],
   /** The rule tolerates a share of corrupted workers below this value. */
   breakdown: () => 0,
-  requires: () => [],
+  requires: (_values, _nWorkers) => [],
   // TODO: combine the gradients in `rows`, one worker after the other, into one.
   build: (_values, { nWorkers, dimension }) => ({
     state: {},

@@ -17,7 +17,7 @@ export const myKind = defineAlgorithm({
   params: {},
   examples: ['myKind'],
   // TODO: return a finding for each requirement that the network does not meet, with a code, a message and a hint.
-  requires: () => [],
+  requires: (_shape, _values) => [],
   build: ({ shape: { nRanks } }) => ({
     nRanks,
     // Number of equal chunks of the message.

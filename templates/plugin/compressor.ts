@@ -22,7 +22,8 @@ sums.
   addsUp: true,
   bits: (_values, dimension) => 16 * dimension,
   // TODO: write the gradient as it is received to `out`.
-  build: () => ({
+  // For random numbers, call `_random.uniform()` or `_random.normal()`: this stream follows the seed of the run.
+  build: (_values, { random: _random }) => ({
     state: {},
     compress(gradient, out) {
       for (let i = 0; i < gradient.length; i++) {

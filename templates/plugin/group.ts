@@ -16,7 +16,7 @@ export const myKind = defineGroup({
   examples: ['myKind'],
   /** Symmetries that generate the group; none for a single element. */
   symmetries: () => [],
-  requires: () => [],
+  requires: (_values, _dimension) => [],
   size: () => 1,
   // TODO: apply an element of the group to a vector, and its inverse.
   action: (_values, dimension) => {

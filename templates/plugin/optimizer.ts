@@ -18,7 +18,7 @@ export const myKind = defineOptimizer({
   // Length of a step for a constant gradient of length 1; null if steps do not grow with the gradient.
   facts: ({ lr }) => ({ effectiveStep: lr }),
   bounds: () => ({}),
-  requires: () => [],
+  requires: (_problem, _values, _surroundings) => [],
   build: ({ lr }) =>
     gradientMethod({
       // Named vectors that are stored between steps.
