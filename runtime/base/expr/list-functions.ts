@@ -1,6 +1,6 @@
 /** Functions that order, join and summarize lists. Some have overloads for numbers, for vectors and for results. */
 import { quantile } from 'simple-statistics';
-import type { Value } from '../../api/expr.ts';
+import type { Expr, Value } from '../../api/expr.ts';
 import type { FunctionParam, Signature } from '../../api/function.ts';
 import { standardDeviation } from '../numbers/sample-mean.ts';
 import { listCallName } from './call-names.ts';
@@ -118,9 +118,31 @@ const CONCATENATION: ListFunction = {
   apply: (a: List, b: List) => a.concat(b),
 };
 
+/** `let (a, b) = list`, if the checker does not know the length. */
+const UNPACKING: ListFunction = {
+  name: 'unpack',
+  params: [LIST, { name: 'count', takes: 'count', doc: 'The number of names.' }],
+  items: 'any',
+  gives: 'list',
+  doc: 'The list, if it has one item for each name.',
+  apply(list: List, count: number) {
+    if (list.length !== count) throw new EvaluationError(unpackingMessage(count, list.length));
+    return [...list];
+  },
+};
+
+export const unpackingMessage = (count: number, found: number | string): string =>
+  `to unpack ${count} names, expected a tuple or a list of ${count} values, found ${found}`;
+
 export const LIST_CALLS: ReadonlyMap<string, ListFunction> = new Map(
-  [...LIST_FUNCTIONS, CONCATENATION].map((fn) => [listCallName(fn.name), fn]),
+  [...LIST_FUNCTIONS, CONCATENATION, UNPACKING].map((fn) => [listCallName(fn.name), fn]),
 );
+
+/** The function of a call that passes on the items of its lists without reading them, such as `reversed`. */
+export function rearrangementOf(expr: Expr): ListFunction | undefined {
+  const fn = expr.op === 'call' ? LIST_CALLS.get(expr.fn) : undefined;
+  return fn?.items === 'any' ? fn : undefined;
+}
 
 /** Checks the arguments, and applies the function. */
 export const applyListFunction = ({ name, params, apply }: ListFunction, args: readonly unknown[]): Value =>

@@ -6,6 +6,7 @@ import type { BoundKind } from '../../../api/descriptor.ts';
 import type { Expr } from '../../../api/expr.ts';
 import type { ProblemFacts } from '../../../api/problem.ts';
 import type { CompressorCall, SentMessage } from '../../../api/sending.ts';
+import { rearrangementOf } from '../../../base/expr/list-functions.ts';
 import { UNUSED_COMPRESSION_CODE } from '../../../training/methods/check-compression.ts';
 import { layersOf } from '../../../training/methods/gradient-method.ts';
 import { composedCompression } from '../composed-compression.ts';
@@ -74,7 +75,7 @@ function staysCompressed(one: Instruction, compressed: ReadonlySet<Variable>, { 
   if (!readBy(one, variables).some((variable) => compressed.has(variable))) return false;
   if (one.do === 'call') return isCompression(one) || one.word.selectsItem === true;
   const hasVector = (expr: Expr): boolean => variablesIn(expr, variables).some(({ form }) => form !== 'plain');
-  return one.do !== 'set' || isMultiple(one.value, hasVector);
+  return one.do !== 'set' || rearrangementOf(one.value) !== undefined || isMultiple(one.value, hasVector);
 }
 
 /** Whether only some of the senders compress. All messages of a call have one size. */

@@ -3,7 +3,9 @@
  * takes no time, so its result waits for all that its operands and the conditions around it wait for.
  */
 
+import type { Expr } from '../../../api/expr.ts';
 import type { Dependency } from '../../../api/sending.ts';
+import { applyListFunction, rearrangementOf } from '../../../base/expr/list-functions.ts';
 import { AVAILABLE, joined } from '../../../training/clock/dataflow.ts';
 import { usesDeadline } from '../checks/adaptive-work.ts';
 import { allIn, blocksOf, callsIn, type Instruction, type InstructionOf, type Variable } from '../program.ts';
@@ -106,6 +108,17 @@ export function createTracker(machine: Machine): Tracker | undefined {
     };
   }
 
+  /** An argument of a list function, with the marks of its vectors in their place. */
+  function markedArgument(arg: Expr): (worker: number) => unknown {
+    const list = variablesIn(arg, program.variables).find(({ form }) => form === 'vectors');
+    if (!list) {
+      const compute = machine.compile(arg);
+      return (worker) => compute(frames[worker]);
+    }
+    const marks = marksOf(list);
+    return (worker) => marks[worker].items ?? listOf(list, worker, marks[worker]).items;
+  }
+
   function trackList(one: InstructionOf<'set' | 'setItem' | 'append'>, run: Execute): Execute {
     const list = marksOf(one.target);
     const read = reader(
@@ -117,6 +130,18 @@ export function createTracker(machine: Machine): Tracker | undefined {
     if (one.do === 'setItem') {
       const indexIn = machine.compile(one.indices[0]);
       return writing(one.target, run, (w) => ofItems(list[w].items?.with(indexIn(frames[w]) as number, read(w)) ?? []));
+    }
+    const rearrangement = rearrangementOf(one.value);
+    if (rearrangement && one.value.op === 'call') {
+      // Each item still waits only for its own message.
+      const args = one.value.args.map(markedArgument);
+      return writing(one.target, run, (w) => {
+        const items = applyListFunction(
+          rearrangement,
+          args.map((arg) => arg(w)),
+        ) as unknown as Dependency[];
+        return extended(one.target, ofItems(items), control[w]);
+      });
     }
     const [source] = one.value.op === 'name' ? variablesIn(one.value, program.variables) : [];
     return writing(one.target, run, (w) =>
