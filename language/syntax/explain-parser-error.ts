@@ -13,7 +13,13 @@ import { nearest } from '../semantics/names/nearest.ts';
 import { explainCharacter } from './explain-character.ts';
 import { DECLARATIONS, STATEMENTS } from './first-words.ts';
 import { missingQuotes, orderOfOperation } from './incomplete-lines.ts';
-import { bracesAsValue, factorOutsideOfVary, rangeInBrackets, whereInLoop } from './misplaced-forms.ts';
+import {
+  bracesAsValue,
+  conditionalAsOperand,
+  factorOutsideOfVary,
+  rangeInBrackets,
+  whereInLoop,
+} from './misplaced-forms.ts';
 import { misspeltUnitAt } from './misspelt-unit.ts';
 import {
   assignmentWithoutLet,
@@ -134,6 +140,7 @@ const HABITS: readonly Habit[] = [
   rangeInBrackets,
   factorOutsideOfVary,
   bracesAsValue,
+  conditionalAsOperand,
   shift,
   slice,
   reversingSlice,

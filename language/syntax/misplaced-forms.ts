@@ -83,6 +83,14 @@ export function bracesAsValue({ found, previous, wanted, text }: SyntaxSpot): Sy
   return { ...simpleError('syntax', message, 'write `if condition then a else b`', [fix]), span };
 }
 
+/** `2 * if c then a else b` */
+export function conditionalAsOperand({ found, previous }: SyntaxSpot): SyntaxIssue | undefined {
+  if (found?.image !== 'if' || !previous || previous.endLine !== found.startLine) return undefined;
+  if (!/^(?:[-+*/^@<>]|[<>=!]=|mod|div|xor|and|or|not)$/.test(previous.image)) return undefined;
+  const message = `an \`if\` after ${code(previous.image)} needs parentheses`;
+  return simpleError('syntax', message, 'write `(if condition then a else b)`');
+}
+
 interface Rewritten {
   readonly text: string;
   /** The offset after the original text. */

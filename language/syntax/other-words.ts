@@ -145,8 +145,16 @@ const OTHER_BODY_WORDS: Readonly<Record<string, string>> = {
   repeat: 'for',
 };
 
+const BODY_HEADS = /^[ \t]*(algorithm|topology|fn|optimizer|compressor|aggregator|attack|problem) +\w/gm;
+
+/** Methods have no `copy`. */
+const SENDING_HINTS: Readonly<Record<string, string>> = {
+  compressor: 'assign the compressed vector to `result`, and its size to `bits`',
+  optimizer: 'workers communicate with `average(v)`, `mix(v)` or `gather(v)`',
+};
+
 /** `send 0 from 0 to 1` is parsed as the assignment `send = ...`. */
-export function bodyWordInOtherWords({ found, previous, rule, wanted }: SyntaxSpot): SyntaxIssue | undefined {
+export function bodyWordInOtherWords({ found, previous, rule, wanted, text }: SyntaxSpot): SyntaxIssue | undefined {
   const word = previous?.image ?? '';
   if (rule !== 'Assignment' || wanted !== '=' || !found) return undefined;
   if (/^(?:print|println|printf|console|echo|breakpoint|debugger)$/.test(word)) {
@@ -157,6 +165,9 @@ export function bodyWordInOtherWords({ found, previous, rule, wanted }: SyntaxSp
   const meant = OTHER_BODY_WORDS[word];
   const message = `no line of a body begins with ${code(word)}`;
   const span = [previous!.startOffset, previous!.startOffset + word.length] as const;
+  const owner = [...text.slice(0, span[0]).matchAll(BODY_HEADS)].at(-1)?.[1] ?? '';
+  if (word === 'send' && Object.hasOwn(SENDING_HINTS, owner))
+    return { ...simpleError('syntax', message, SENDING_HINTS[owner]), span };
   return { ...simpleError('syntax', message, `write ${code(meant)}`, [replaceLikelyBy(meant)]), span };
 }
 

@@ -73,7 +73,9 @@ function elaborateMath(node: ast.Call, fn: FunctionInfo, context: Context): Elab
     const axes = axesOf(AstUtils.getContainerOfType(node, ast.isExperiment)).map(({ name }) => name);
     const hasAxes = context.phase === 'result' && axes.length > 0;
     const fold = isFold && `${fn.name}(${sourceText(args[0].node)}, ${overArgument(hasAxes ? axes : ['…'])})`;
-    const overAxis = fold ? `, or over ${axes.length > 1 ? 'axes' : 'an axis'} \`${fold}\`` : '';
+    const sumsAxis = fn.name === 'sum' && hasAxes && node.args.some(({ name }) => name === 'over');
+    const instead = sumsAxis ? '; to sum over axes, multiply `mean(…, over: …)` by the number of points' : '';
+    const overAxis = fold ? `, or over ${axes.length > 1 ? 'axes' : 'an axis'} \`${fold}\`` : instead;
     context.report({
       ...simpleError(
         'argument/count',
