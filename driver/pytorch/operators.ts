@@ -178,6 +178,11 @@ export const FUNCTION_TRANSLATIONS: Readonly<Record<string, OfCodes>> = {
 export const LIST_TRANSLATIONS: Readonly<Record<string, OfCodes>> = {
   [listCallName('+')]: (lists) => rearranged(`[${lists.map((list) => `*${operand(list)}`).join(', ')}]`, lists),
   [listCallName('reversed')]: ([list]) => rearranged(`${operand(list)}[::-1]`, [list]),
+  [listCallName('unpack')]: ([list, count]) => {
+    // Python checks the number of arguments.
+    const items = Array.from({ length: Number(count.text) }, (_, i) => `item${i}`).join(', ');
+    return rearranged(`(lambda ${items}: [${items}])(*${operand(list)})`, [list]);
+  },
   [listCallName('sort')]: ([list]) => rearranged(`sorted(${list.text})`, [list]),
   [listCallName('min')]: ([list]) => rearranged(`min(${list.text})`, [list]),
   [listCallName('max')]: ([list]) => rearranged(`max(${list.text})`, [list]),

@@ -129,6 +129,28 @@ describe('`let (a, b)`', () => {
       }
       ${experiment('train cubic with rule for 1 steps', 'expect loss == 5 within 0.001%')}`));
 
+  it('unpacks the components of a vector', () =>
+    reportsOfText(`
+      problem product {
+        state w = [2, 3]
+        let (a, b) = w
+        loss = a * b ^ 2
+      }
+      optimizer rule {
+        let (a, b) = permutation(2)
+        x = x - (a + b) * gradient
+      }
+      ${experiment('train product with rule for 1 steps', 'expect loss == (2 - 9) * (3 - 12) ^ 2')}`));
+
+  it('fails if a computed list is too long', () =>
+    expectIssues(`
+      fn f(k: count) {
+        let (a, b) = 1 .. k
+        ^^^^^^^^^^^^^^^^^^^ body/value  found 3
+        return a + b
+      }
+      let values = [f(2), f(3)]`));
+
   it('gives one error for each mistake', () =>
     expectIssues(`
       let (a, b) = (1, 2, 3)
@@ -222,6 +244,17 @@ describe('a fold over several axes', () => {
 });
 
 describe('a form of another place', () => {
+  it('gets a hint that is valid in its place', async () => {
+    await expectIssues(`
+      fn f(k: count) = 2 * if k > 1 then 3 else 4
+                           ^^ syntax  needs parentheses`);
+    await expectIssues(`
+      compressor c {
+        send x
+        ^^^^ syntax  assign the compressed vector
+      }`);
+  });
+
   const inFunction = (line: string): string => `fn f(k: count) {\n  ${line}\n  return k\n}`;
   const inExperiment = (line: string): string => experiment(`${TRAIN} for 1 steps`, line, 'expect a == a');
   for (const [written, meant, around = inFunction] of [

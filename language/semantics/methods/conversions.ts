@@ -40,8 +40,10 @@ export const SORTED_LIST: Type = { is: 'vector', isSortedList: true };
 export const isSortedList = (type: Type): boolean => type.is === 'vector' && type.isSortedList === true;
 
 /** Converts a `SORTED_LIST` to the list of its components. */
-export function asList(found: Elaborated): Elaborated {
-  if (!isSortedList(found.type)) return found;
+export const asList = (found: Elaborated): Elaborated => (isSortedList(found.type) ? componentsOf(found) : found);
+
+/** The components of a vector as a list. */
+export function componentsOf(found: Elaborated): Elaborated {
   const vector: Expr = { op: 'name', name: 'vector' };
   const to: Expr = { op: 'call', fn: 'length', args: [vector] };
   const values: Expr = { op: 'span', from: { op: 'literal', value: 0 }, to, by: null, inclusive: false };

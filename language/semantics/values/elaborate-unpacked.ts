@@ -1,9 +1,12 @@
 /** The values of the names in `let (a, b) = value`, as constants, columns or variables. */
+import type { Expr } from '../../../runtime/api/expr.ts';
+import { listCallName } from '../../../runtime/base/expr/call-names.ts';
+import { unpackingMessage } from '../../../runtime/base/expr/list-functions.ts';
 import type * as ast from '../../generated/ast.ts';
 import { directValuesOf, isTupleLine, tupleLineOf, unpackedBy } from '../../syntax/unpacking.ts';
 import { BROKEN, type Context, constantOf, type Elaborated } from '../context.ts';
 import { simpleError } from '../issues.ts';
-import { asList } from '../methods/conversions.ts';
+import { componentsOf } from '../methods/conversions.ts';
 import { describeType } from '../types.ts';
 import { elaborate, literal } from './elaborate-expression.ts';
 
@@ -12,18 +15,29 @@ export function elaborateLetValue(node: ast.LetDeclaration, context: Context): E
   const line = tupleLineOf(node);
   if (line) return elaborateUnpacked(node, line, context);
   const found = elaborate(node.value, context);
-  return isTupleLine(node) ? checkedTuple(node, asList(found), context) : found;
+  if (!isTupleLine(node)) return found;
+  return checkedTuple(node, found.type.is === 'vector' ? componentsOf(found) : found, context);
 }
 
 function checkedTuple(line: ast.LetDeclaration, found: Elaborated, context: Context): Elaborated {
-  const { type } = found;
+  const { type, expr } = found;
   const wanted = unpackedBy(line).length;
   const length = knownLength(found) ?? wanted;
-  if (type.is === 'unknown' || (type.is === 'list' && length === wanted)) return found;
+  if (type.is === 'unknown' || (type.is === 'list' && length === wanted)) {
+    if (!expr || hasLength(expr, wanted)) return found;
+    return { type, expr: { op: 'call', fn: listCallName('unpack'), args: [expr, literal(wanted)] } };
+  }
   const actual = type.is === 'list' ? length : describeType(type);
-  const message = `to unpack ${wanted} names, expected a tuple or a list of ${wanted} values, found ${actual}`;
+  const message = unpackingMessage(wanted, actual);
   context.report({ ...simpleError('type/mismatch', message), spot: { node: line.value } });
   return BROKEN;
+}
+
+/** Whether the length is certain, so that the run need not check it. */
+function hasLength(expr: Expr, length: number): boolean {
+  if (expr.op === 'if') return hasLength(expr.whenTrue, length) && hasLength(expr.whenFalse, length);
+  if (expr.op === 'apply') return hasLength(expr.body, length);
+  return expr.op === 'list' && expr.items.length === length;
 }
 
 function knownLength({ type, expr }: Elaborated): number | undefined {

@@ -192,6 +192,10 @@ class Normalizer implements PartialEvaluator {
     if (expr.op === 'apply' && !expr.better && this.mayContinue())
       return this.reduce(expr.body, variablesOf(expr.params, expr.args));
     if (expr.op !== 'call') return undefined;
+    if (expr.fn === listCallName('unpack')) {
+      const [list, count] = expr.args;
+      return list.op === 'list' && list.items.length === this.constantOf(count) ? list : undefined;
+    }
     if (!isDeclaredCall(expr)) return ofLists(expr.fn, expr.args);
     const returned = ifSmall(this.#inline(expr));
     // A function may create longer lists than an expression.

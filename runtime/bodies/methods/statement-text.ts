@@ -90,6 +90,7 @@ function callText({ fn, args }: Extract<Expr, { op: 'call' }>): string {
   const word = wordNamed(fn);
   if (word?.isName) return fn;
   if (fn.startsWith('call ')) return `${textOf(args[0])}(${listed(args.slice(1))})`;
+  if (fn === listCallName('unpack')) return textOf(args[0]);
   if (fn === listCallName('+')) return args.map((arg) => textOf(arg)).join(' + ');
   const [name, axis] = writtenName(fn).split(' over ');
   const texts = args.flatMap((arg, i) => {
