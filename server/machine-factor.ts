@@ -4,7 +4,7 @@
  * ms that the computation takes on a machine where the median example takes as long as estimated.
  * `test/bench/estimates.ts --examples` prints the median ratio that remains.
  */
-const NOMINAL_MS = 0.1;
+const NOMINAL_MS = 0.2;
 /** Each round is shorter than a time slice, so the fastest one is undisturbed even on a busy machine. */
 const N_ROUNDS = 24;
 const N_UPDATES = 100_000;

@@ -2,7 +2,7 @@
  * How near `treePacking`, or `best` where switches reduce, comes to the lower bound for 1 GiB: `node --import tsx test/bench/bound.ts [NAMES]`. The processor time is that of the slowest collective, with the
  * search, the proof and the simulation.
  */
-import { createExperimentRun } from '../../runtime/operations/experiment-run.ts';
+import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { plainTopology, randomCabling } from '../conformance/random-networks.ts';
 import { anyExperimentOf } from '../language/experiment-of.ts';
@@ -78,14 +78,14 @@ async function measure(declared: string, rest: string): Promise<{ shares: number
   const shares: number[] = [];
   let seconds = 0;
   for (const word of ['allgather', 'reducescatter', 'allreduce']) {
-    const run = createExperimentRun(
+    const records = runExperiment(
       await anyExperimentOf(`${declared}\nexperiment e { ${word} ${rest} }`),
       builtinCatalog,
     );
     const { user } = process.cpuUsage();
-    const record = run.recordAt(0);
+    const [, record] = records;
     seconds = Math.max(seconds, (process.cpuUsage().user - user) / 1e6);
-    if (record.type === 'failure') throw new Error(record.message);
+    if (record.type !== 'summary') throw new Error(`expected a result, found ${JSON.stringify(record)}`);
     shares.push(record.metrics.efficiency!);
   }
   return { shares, seconds };

@@ -5,8 +5,7 @@
  */
 
 import { spellNumber } from '../../api/limits.ts';
-import { EvaluationError } from '../expr/evaluate.ts';
-import { FunctionError } from '../expr/evaluation-error.ts';
+import { EvaluationError, FunctionError } from '../expr/evaluation-error.ts';
 
 /** Values by slot: numbers, booleans, lists, kinds, and data of the category. */
 export type Frame = unknown[];
