@@ -5,7 +5,7 @@
  * `test/bench/estimates.ts --examples` prints the median ratio that remains.
  */
 const NOMINAL_MS = 0.2;
-/** Each round is shorter than a time slice, so the fastest one is undisturbed even on a busy machine. */
+/** Each round is shorter than a time slice, so other processes rarely interrupt the fastest one. */
 const N_ROUNDS = 24;
 const N_UPDATES = 100_000;
 
