@@ -19,13 +19,16 @@ const DISABLING: Readonly<Record<string, readonly [string, string]>> = {
 };
 const DECLARATION = new RegExp(`^(${Object.keys(DISABLING).join('|')}) (\\w+)[^\\n]*?\\{`, 'm');
 
-/** How to train with the methods of the syntax reference, and with those whose experiment needs PyTorch. */
+/** How to train with the methods of the syntax reference, and with those whose experiment needs PyTorch or the editor. */
 const USES: Readonly<Record<string, string>> = {
   'statements.md plain': 'plain',
   'statements.md oneBit': 'sgd(0.1) across workers(4, compressor: oneBit, errorFeedback: true)',
   'statements.md middle': 'sgd(0.1) across workers(4, aggregator: middle)',
   'statements.md root': 'sgd(0.2, schedule: root)',
   'export-to-pytorch.md rounds': 'rounds(sgd(0.1), period: 10) across workers(4)',
+  // Their planted mistakes do not keep them from learning, which is the point of that tutorial.
+  'test-a-method.md tracking': 'tracking(0.1) on ring(4, bandwidth: 1 GB/s)',
+  'test-a-method.md myAdam': 'myAdam(0.2)',
 };
 
 const analyze = createAnalyzer(builtinCatalog, readImported, readImportedBytes);
