@@ -75,7 +75,9 @@ describe('a folder for results', () => {
       assert.equal(status, 75, stderr);
       assert.match(stdout, /slower < 1/);
       assert.match(stderr, /\nerror: `.*out` cannot be written to: EFBIG/);
-      assert.deepEqual(readdirSync(path.join(folder, 'out')).sort(), WHOLE);
+      // On a slow machine, the run lasts long enough to keep its points for the next try.
+      const names = readdirSync(path.join(folder, 'out')).filter((name) => !name.startsWith('.resume-'));
+      assert.deepEqual(names.sort(), WHOLE);
       assert.deepEqual(
         WHOLE.map((name) => readFileSync(path.join(folder, 'out', name), 'utf8')),
         before,
