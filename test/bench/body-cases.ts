@@ -51,7 +51,7 @@ const PAIRS: readonly Pair[] = [
 
 const SMALL = 'quadratic([1, 2, 4, 8], noise: 0.1)';
 
-/** On vectors of a few components, the time is that of the statements. */
+/** On vectors of a few components, the statements take most of the time. */
 const SMALL_PAIRS: readonly Pair[] = [
   ['adam', 'moments', '(lr: 0.001) for 50000 steps', SMALL],
   ['diloco', 'outerSteps', `(adam(lr: 0.001), momentum(lr: 0.7), period: 8) ${RING} using ring for 10000 steps`, SMALL],

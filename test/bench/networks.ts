@@ -10,7 +10,7 @@ const BUNDLE = 'out/network-speed.cjs';
 
 const PRECISIONS = ['double', 'single'];
 
-/** The network with convolutions is that of `examples/papers/momentum.syncline`. */
+/** The network with convolutions comes from `examples/papers/momentum.syncline`. */
 const NETWORKS = [
   { widths: [49, 32, 10], batch: 32 },
   { widths: [400, 64, 10], batch: 32, hasConvolutions: true },

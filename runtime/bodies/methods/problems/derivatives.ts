@@ -10,7 +10,7 @@ const SELECTED: readonly Operation[] = [
   { name: 'is second', apply: (y, _, b) => Number(b === y) },
 ];
 
-/** `nNumbers`: those of the formula. `value` stands for its result. Returns `undefined` where the derivative is 0. */
+/** `nNumbers` counts the formula's numbers. `value` stands for its result. Returns `undefined` where the derivative is 0. */
 export function derivativeOf(whole: Formula, vector: number, nNumbers: number, value = whole): Formula | undefined {
   const [zero, one, two] = CONSTANTS.map((_, k): Formula => ({ number: nNumbers + k }));
   const chain = (a: Formula, b: Formula): Formula => (a === one ? b : b === one ? a : applied('chainRule', a, b));
