@@ -160,6 +160,7 @@ describe('Add a Test in the language server', () => {
       [PLAIN.replace('gradient', 'x'), /neither a gradient nor the loss/],
       [PLAIN.replace(/x = .*/, 'for each neuron { $& }'), /needs the neurons.* not have\.$/],
       [PLAIN.replace('{', '{ require workers == 9 "nine workers"'), /nine workers/],
+      ['compressor c { require dimension mod 64 == 0 "whole blocks"\nresult = v\nbits = dimension }', /whole blocks/],
       [PLAIN.replace('plain', 'sgd'), /hides the built-in optimizer/, 'sgd(lr: 0.1)'],
       [PLAIN, /cannot be compared with `gossipSgd/, 'gossipSgd(lr: 0.1)'],
     ];

@@ -65,6 +65,9 @@ export function traceBody(body: Body, setting: TraceSetting): readonly Finding[]
   const tallies = new Map<Instruction, Tally>();
   for (const worker of differs ? new Set([0, nRunning - 1]) : [undefined]) {
     const failure = traceWorker(program, setting, worker, tallies);
+    // The descriptors of optimizers and aggregators report their own requirements.
+    if (failure?.code === 'body/require' && body.category === 'compressor')
+      return [{ ...failure, severity: 'warning' }];
     if (failure) return failure.code === FAILS.code ? [failure] : [];
   }
   // A value that is only sometimes out of range may be unused then, as the root in the first steps of RAdam.
