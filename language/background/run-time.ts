@@ -2,7 +2,7 @@
  * Warns of long experiments whose estimate is too slow for a key press. Elaboration estimates all others
  * (`semantics/check-experiment.ts`).
  */
-import type { Experiment } from '../../runtime/api/plan.ts';
+import { estimatedPart } from '../../runtime/api/plan.ts';
 import { keyOf } from '../queries/keys.ts';
 import { longRunWarning } from '../semantics/check-experiment.ts';
 import { type Estimated, estimateSeconds, IN_BACKGROUND, quickEstimate } from '../semantics/estimates/estimate-time.ts';
@@ -21,16 +21,6 @@ export const ESTIMATE: PortableWork<Estimated, number | null> = {
     return seconds ?? null;
   },
 };
-
-/** The part of an experiment that its time depends on. */
-export const estimatedPart = ({ axes, columns, run, repeat, search, trace }: Experiment): Estimated => ({
-  axes,
-  columns,
-  run,
-  repeat,
-  trace,
-  ...(search && { search }),
-});
 
 export const checkRunTime: BackgroundCheck = function* ({ experiments }, catalog) {
   for (const { node, plan } of experiments) {

@@ -1,7 +1,7 @@
 /** How long recent experiments took on this machine. They are one file in the cache, which is cleared with it. */
 import path from 'node:path';
 import * as v from 'valibot';
-import type { Experiment } from '../../api/plan.ts';
+import { type Experiment, estimatedPart } from '../../api/plan.ts';
 import { canonicalJson } from '../../operations/content-id.ts';
 import { readPlain, writePlain } from '../files/plain-files.ts';
 import { rootOf } from './files.ts';
@@ -20,8 +20,7 @@ const keys = new WeakMap<Experiment, string>();
 
 /** Equal for experiments that compute the same runs, whatever their titles, charts and claims. */
 export function durationKey(experiment: Experiment): string {
-  const { axes, columns, run, repeat, search, trace } = experiment;
-  const key = keys.get(experiment) ?? sha256(canonicalJson({ axes, columns, run, repeat, search, trace })).slice(0, 16);
+  const key = keys.get(experiment) ?? sha256(canonicalJson(estimatedPart(experiment))).slice(0, 16);
   keys.set(experiment, key);
   return key;
 }
