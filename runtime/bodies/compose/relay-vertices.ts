@@ -1,5 +1,6 @@
 /** Finds the vertices that connect a group of ranks. Concurrent groups then do not plan with each other's links. */
 import type { Network } from '../../api/network.ts';
+import { linksFrom } from '../../networks/build/links-from.ts';
 
 /**
  * The other vertices on the shortest paths between `ranks`, in ascending order. They include other ranks only if
@@ -18,11 +19,11 @@ export function relayVertices(network: Network, ranks: readonly number[]): numbe
 
 /** `undefined` if the allowed vertices do not connect the members. */
 function onShortestPaths(
-  { to, outStart, outLinks }: Network,
+  network: Network,
   members: ReadonlySet<number>,
   isAllowed: (vertex: number) => boolean,
 ): Set<number> | undefined {
-  const linksFrom = (vertex: number): Int32Array => outLinks.subarray(outStart[vertex], outStart[vertex + 1]);
+  const { to, outStart } = network;
   const used = new Set<number>();
   const distance = new Int32Array(outStart.length - 1);
   for (const source of members) {
@@ -31,7 +32,7 @@ function onShortestPaths(
     const queue = [source];
     let nMissing = members.size - 1;
     for (let i = 0; i < queue.length && nMissing > 0; i++) {
-      for (const link of linksFrom(queue[i])) {
+      for (const link of linksFrom(network, queue[i])) {
         const head = to[link];
         if (distance[head] >= 0 || !isAllowed(head)) continue;
         distance[head] = distance[queue[i]] + 1;
@@ -43,7 +44,8 @@ function onShortestPaths(
     // From the farthest vertex back, discard those that lead to no member.
     for (const vertex of queue.reverse()) {
       const next = distance[vertex] + 1;
-      if (members.has(vertex) || linksFrom(vertex).some((link) => distance[to[link]] === next)) used.add(vertex);
+      if (members.has(vertex) || linksFrom(network, vertex).some((link) => distance[to[link]] === next))
+        used.add(vertex);
       else distance[vertex] = -1;
     }
   }

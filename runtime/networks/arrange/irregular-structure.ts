@@ -1,5 +1,6 @@
 /** The structure of some ranks of a network that form neither equal nodes nor a grid, as after the loss of one rank. */
 import type { Network, NetworkShape } from '../../api/network.ts';
+import { linksFrom } from '../build/links-from.ts';
 import { arranged, inverse } from './arrange.ts';
 import { placedStructure } from './placed-structure.ts';
 
@@ -40,18 +41,17 @@ const knownConnected = new WeakMap<Network, boolean>();
 
 /** Whether a port of rank 0 reaches all ranks through switches alone. */
 function areRailsConnected(whole: Network): boolean {
-  const { shape, to, outStart, outLinks } = whole;
-  const linksFrom = (vertex: number): Int32Array => outLinks.subarray(outStart[vertex], outStart[vertex + 1]);
+  const { shape, to } = whole;
   const reachesAllRanks = (port: number): boolean => {
     const reached = new Set([to[port]]);
     let nRanks = 0;
     for (const vertex of reached) {
       if (vertex < shape.nRanks) nRanks++;
-      else for (const link of linksFrom(vertex)) reached.add(to[link]);
+      else for (const link of linksFrom(whole, vertex)) reached.add(to[link]);
     }
     return nRanks === shape.nRanks;
   };
-  const found = knownConnected.get(whole) ?? linksFrom(0).some(reachesAllRanks);
+  const found = knownConnected.get(whole) ?? linksFrom(whole, 0).some(reachesAllRanks);
   knownConnected.set(whole, found);
   return found;
 }

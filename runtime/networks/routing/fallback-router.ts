@@ -1,6 +1,7 @@
 /** The routes of a job that uses PCIe or the spines between rails, by the rules of NCCL. */
 import type { Network } from '../../api/network.ts';
 import type { Flow, FlowsOf } from '../../api/routing.ts';
+import { linksFrom } from '../build/links-from.ts';
 import { degradedRouter, type Routing } from './fabric-router.ts';
 import { distancesTo } from './routing.ts';
 import { spreadPath } from './spread-path.ts';
@@ -29,9 +30,6 @@ export function fallbackRouter(
     return links?.every((link) => speeds[link] > 0) ? [{ links }] : throughSwitches(src, dst, connection);
   };
 }
-
-const linksFrom = ({ outStart, outLinks }: Network, vertex: number): Int32Array =>
-  outLinks.subarray(outStart[vertex], outStart[vertex + 1]);
 
 const linkBetween = (network: Network, tail: number, head: number): number | undefined =>
   linksFrom(network, tail).find((link) => network.to[link] === head);

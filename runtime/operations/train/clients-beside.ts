@@ -1,6 +1,8 @@
 /** In a round of some workers, the worker on a server's rank is a second machine beside the server. */
 import type { Network, NetworkShape } from '../../api/network.ts';
+import { idleRankTest } from '../../networks/arrange/job-vertices.ts';
 import { shapeOfAnyRanks } from '../../networks/arrange/placed-network.ts';
+import { linksFrom } from '../../networks/build/links-from.ts';
 import { buildNetwork } from '../../networks/build/network-builder.ts';
 import { createRouter } from '../../networks/routing/routing.ts';
 
@@ -8,20 +10,18 @@ import { createRouter } from '../../networks/routing/routing.ts';
 export type CopiedLink = readonly [tail: number, head: number, original: number];
 
 /** Copies of the fastest cable of a rank lead to its switch, or else to the rank itself. */
-export function linksBeside(
-  { shape, to, bandwidth, outStart, outLinks }: Network,
-  rank: number,
-): readonly CopiedLink[] {
-  const linksFrom = (vertex: number): Int32Array => outLinks.subarray(outStart[vertex], outStart[vertex + 1]);
-  const out = linksFrom(rank).reduce((best, link) => (bandwidth[link] > bandwidth[best] ? link : best));
-  const into = linksFrom(to[out]).find((link) => to[link] === rank) ?? out;
-  const peer = to[out] >= shape.nRanks ? to[out] : rank;
+export function linksBeside(network: Network, rank: number): readonly CopiedLink[] {
+  const { shape, to, bandwidth } = network;
+  const out = linksFrom(network, rank).reduce((best, link) => (bandwidth[link] > bandwidth[best] ? link : best));
+  const into = linksFrom(network, to[out]).find((link) => to[link] === rank) ?? out;
+  const isIdleGpu = network.fallbackPaths !== undefined && idleRankTest(network)(to[out]);
+  const peer = to[out] >= shape.nRanks && !isIdleGpu ? to[out] : rank;
   const links: CopiedLink[] = [
     [~rank, peer, out],
     [peer, ~rank, into],
   ];
   // A complete graph stays complete, so that other servers are reached directly.
-  for (const link of shape.complete ? linksFrom(rank) : [])
+  for (const link of shape.complete ? linksFrom(network, rank) : [])
     links.push([~rank, to[link], link], [to[link], ~rank, link]);
   return links;
 }
@@ -49,7 +49,33 @@ export function withClientsBeside(network: Network, servers: readonly number[]):
   const built = buildNetwork(extended, interfaces, (add) => {
     for (const [tail, head, link] of links) add(numberOf(tail), numberOf(head), bandwidth[link], latency[link]);
   });
-  return { ...built, reducers, inheritedRoute: inheritedRoutes(network, servers, links) };
+  return {
+    ...built,
+    ...fallbackFields(network, servers, links),
+    reducers,
+    inheritedRoute: inheritedRoutes(network, servers, links),
+  };
+}
+
+/** What a round needs to take PCIe or the spines instead of the links of idle GPUs. */
+function fallbackFields(network: Network, servers: readonly number[], links: readonly CopiedLink[]): Partial<Network> {
+  const { shape, fallbackPaths, linkClass, placement } = network;
+  if (!fallbackPaths) return {};
+  const numberOf = (vertex: number): number => numberWithClients(shape, servers, vertex);
+  return {
+    fallbackPaths: {
+      ...fallbackPaths,
+      links: fallbackPaths.links.map((link) => ({ ...link, from: numberOf(link.from), to: numberOf(link.to) })),
+    },
+    linkClass: linkClass && links.map(([, , link]) => linkClass[link]),
+    placement: placement && {
+      whole: withClientsBeside(
+        placement.whole,
+        servers.map((rank) => placement.ranks[rank]),
+      ),
+      ranks: [...placement.ranks, ...servers.map((_, nth) => placement.whole.shape.nRanks + nth)],
+    },
+  };
 }
 
 function inheritedRoutes(

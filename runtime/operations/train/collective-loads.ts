@@ -3,6 +3,7 @@
 import type { Network } from '../../api/network.ts';
 import type { LinkPayload, Load, Pair, Paths } from '../../api/traffic.ts';
 import { withFallbackPaths } from '../../networks/arrange/fallback-paths.ts';
+import { linksFrom } from '../../networks/build/links-from.ts';
 import { cablesOf } from '../../networks/routing/cables.ts';
 import { speedsUnder } from '../../networks/routing/fabric-router.ts';
 import type { Cabling, NetworkHistory } from './network-history.ts';
@@ -58,14 +59,15 @@ export function onOtherRanks(network: Network, load: Load, { simulated, actual }
 }
 
 /** On a cluster of equal nodes, moves a load by `shift` ranks. Each of its links must have a rank at one end. */
-export function shiftedLoad({ from, to, outStart, outLinks, shape }: Network, load: Load, shift: number): Load {
-  const linksFrom = (vertex: number): Int32Array => outLinks.subarray(outStart[vertex], outStart[vertex + 1]);
-  const portTo = (tail: number, head: number): number => linksFrom(tail).findIndex((link) => to[link] === head);
+export function shiftedLoad(network: Network, load: Load, shift: number): Load {
+  const { from, to, shape } = network;
+  const portTo = (tail: number, head: number): number =>
+    linksFrom(network, tail).findIndex((link) => to[link] === head);
   const shifted = (vertex: number, peer: number): number =>
-    vertex < shape.nRanks ? vertex + shift : to[linksFrom(peer + shift)[portTo(peer, vertex)]];
+    vertex < shape.nRanks ? vertex + shift : to[linksFrom(network, peer + shift)[portTo(peer, vertex)]];
   return mapLoad(load, (link) => {
     const tail = shifted(from[link], to[link]);
-    return linksFrom(tail)[portTo(tail, shifted(to[link], from[link]))];
+    return linksFrom(network, tail)[portTo(tail, shifted(to[link], from[link]))];
   });
 }
 

@@ -175,12 +175,13 @@ function onRanks(
   const isTooLarge = needsRoutes && checkRankCount(ranks.length) !== undefined;
   const inJob = placing.hasFaults && inverse(placedVertices({ ...shape, nRanks: shape.nRanks + beside.length }, own));
   const copies = beside.flatMap((rank) => linksBeside(network, rank)).map(([, , link]) => ~link);
+  const fallbackLinks = network.fallbackPaths?.links.map((_, nth) => shape.nLinks + nth) ?? [];
   return {
     topology: withRanks(wholeNetwork(cabling, beside), own, needsRoutes && !isTooLarge),
     ...(inJob && {
       numberOf: new Int32Array(shape.nRanks + shape.nSwitches).map((_, vertex) => inJob[extended(vertex)]),
     }),
-    ...(beside.length > 0 && { linkOf: [...network.from.keys(), ...copies] }),
+    ...(beside.length > 0 && { linkOf: [...network.from.keys(), ...copies, ...fallbackLinks] }),
     ...(isTooLarge && { note: OWN_ROUTES }),
   };
 }

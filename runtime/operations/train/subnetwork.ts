@@ -5,6 +5,7 @@
 import type { Network, NetworkShape } from '../../api/network.ts';
 import { irregularStructure } from '../../networks/arrange/irregular-structure.ts';
 import { placedShape, shapeOfAnyRanks } from '../../networks/arrange/placed-network.ts';
+import { linksFrom } from '../../networks/build/links-from.ts';
 import { type CopiedLink, linksBeside } from './clients-beside.ts';
 import type { ListedNetwork } from './unlisted-kinds.ts';
 
@@ -49,7 +50,6 @@ function createSubnetworks(network: Network): Subnetworks {
   const hasNodes = shape.groups !== undefined && shape.groups.size > 1 && shape.groups.size < nRanks;
   const isUniform = bandwidth.every((speed, i) => speed === bandwidth[0] && latency[i] === latency[0]);
   const isComplete = shape.complete === true && nLinks === nRanks * (nRanks - 1);
-  const linksFrom = (vertex: number): Int32Array => outLinks.subarray(outStart[vertex], outStart[vertex + 1]);
   const isLeaf = (vertex: number): boolean =>
     vertex < nRanks && !shape.oneWay && outStart[vertex + 1] - outStart[vertex] === 1;
   const forwarding = Array.from({ length: nRanks + nSwitches }, (_, vertex) => vertex).filter(
@@ -103,7 +103,7 @@ function createSubnetworks(network: Network): Subnetworks {
           }
           continue;
         }
-        for (const link of linksFrom(vertex))
+        for (const link of linksFrom(network, vertex))
           if (numberOf[to[link]] >= 0) kept.push([number, numberOf[to[link]], link]);
       }
       // All stars of one size then have the same links, and share their schedule.

@@ -54,6 +54,14 @@ describe('two GPUs of a server without an NVLink', () => {
     assert.match(String(notes), /is assumed/);
   });
 
+  it('use it in a round with a client beside its server', async () => {
+    const lineOn = (machine: string, nRanks: number, other: number): string =>
+      `train quadratic([1, 3]) with pair(${other}) across workers(${nRanks}, computeTime: 1 us, gradient: 1 GB)
+        on ${machine} using parameterServer for 1 steps`;
+    await assertTime(lineOn('server', 8, 5), 0.2);
+    await assertTime(lineOn('placed(server, [0, 5, 1, 2])', 4, 1), 0.2);
+  });
+
   it('get no PCIe in a written topology', async () => {
     const { notes } = await runOnServers('allreduce 1 GB on placed(written, [0, 5]) using ring');
     assert.match(String(notes), /only connected through idle ranks/);
