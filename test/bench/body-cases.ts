@@ -4,7 +4,6 @@
  */
 
 import { createAnalyzer } from '../../language/analyze.ts';
-import type { Experiment } from '../../runtime/api/plan.ts';
 import { createExperimentRun } from '../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { WRITTEN_KINDS } from '../language/written-kinds.ts';
@@ -60,12 +59,11 @@ const SMALL_PAIRS: readonly Pair[] = [
 ];
 
 function training(line: string): Case['prepare'] {
-  return () => {
-    let experiment: Experiment | undefined;
+  return async () => {
     const text = `${DECLARATIONS}\nexperiment e { ${line} }`;
-    return async () => {
-      experiment ??= (await createAnalyzer(builtinCatalog)(text, 'file:///bench.syncline')).planned?.plan
-        .experiments[0];
+    const { planned } = await createAnalyzer(builtinCatalog)(text, 'file:///bench.syncline');
+    const experiment = planned?.plan.experiments[0];
+    return () => {
       const record = experiment && createExperimentRun(experiment, builtinCatalog).recordAt(0);
       if (!record || record.type === 'failure') throw new Error(`expected a run of \`${line}\`, found none`);
       return record.metrics.diverged ? 0 : (record.metrics.steps ?? 0);

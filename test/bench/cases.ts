@@ -60,8 +60,10 @@ export interface Case {
   /**
    * Returns the function to measure. That function returns a number that depends on the result, so that the work cannot be optimized away.
    */
-  readonly prepare: () => () => number | Promise<number>;
+  readonly prepare: () => TimedRun | Promise<TimedRun>;
 }
+
+type TimedRun = () => number | Promise<number>;
 
 const link = { bandwidth: 16e9, latency: 150e-9 };
 

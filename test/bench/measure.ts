@@ -20,7 +20,7 @@ export interface Measured {
 }
 
 async function measure({ prepare }: Case): Promise<Measured> {
-  const run = prepare();
+  const run = await prepare();
   let figure = 0;
   const timed = async (): Promise<number> => {
     const start = performance.now();
