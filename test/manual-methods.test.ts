@@ -1,13 +1,11 @@
 /** Every method that the manual writes out has a claim that holds, and that fails if the method does nothing. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
-import { readImported, readImportedBytes } from '../driver/read-imported.ts';
-import { createAnalyzer } from '../language/analyze.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
-import { examplesOf, FOLDER_OF_EXAMPLES, partsOf } from '../scripts/site/examples-of-page.ts';
+import { examplesOf, partsOf } from '../scripts/site/examples-of-page.ts';
 import { pagesIn, piecesOf, synclineOf } from '../scripts/site/markdown.ts';
 import { assertClaims } from './examples/assert-claims.ts';
+import { plannedFile } from './examples/planned-file.ts';
 import { itLong } from './size.ts';
 
 /** The first and last statement that take away the effect of a body. */
@@ -30,13 +28,6 @@ const USES: Readonly<Record<string, string>> = {
   'test-a-method.md tracking': 'tracking(0.1) on ring(4, bandwidth: 1 GB/s)',
   'test-a-method.md myAdam': 'myAdam(0.2)',
 };
-
-const analyze = createAnalyzer(builtinCatalog, readImported, readImportedBytes);
-
-async function plannedFile(text: string) {
-  const { planned, issues } = await analyze(text, pathToFileURL(`${FOLDER_OF_EXAMPLES}/page.syncline`).href);
-  return planned ?? assert.fail(issues.map(({ message }) => message).join('\n'));
-}
 
 describe('the methods of the manual', () => {
   // The pages of built-in kinds show their texts, which test/conformance/texts.test.ts compares with the kinds.

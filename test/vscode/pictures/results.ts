@@ -65,10 +65,10 @@ export const RESULTS: readonly Picture[] = [
     },
   },
   {
-    file: 'docs/images/time-to-loss.png',
+    file: 'docs/images/study.png',
     viewport: { width: 1360, height: 720 },
     async take(stage, file) {
-      await runBeside(stage, 'study.syncline', exampleIn('README.md', 'study'), 840);
+      await runBeside(stage, 'study.syncline', exampleIn('docs/tutorial/study.md', 'study'), 780);
       await captureEditors(stage, file);
     },
   },
