@@ -10,7 +10,8 @@ const OPTIONS = ['--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=erro
 
 export function installFolder(folder = '.') {
   if (isInstalled(folder)) return;
-  const { status } = spawnSync(...npmCommand(['ci', ...OPTIONS]), {
+  // Scripts of `npm install --global` inherit that option.
+  const { status } = spawnSync(...npmCommand(['ci', '--no-global', ...OPTIONS]), {
     cwd: folder,
     stdio: ['ignore', process.stderr, process.stderr],
   });
