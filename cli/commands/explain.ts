@@ -36,6 +36,7 @@ export async function explain(
   environment.catchSignals?.();
   const output = showPluginOutput(stderr);
   const status = showStatus(stderr);
+  let isTraining = false;
   let found: readonly string[] = [];
   const explained = await explainPoints(
     loaded.planned,
@@ -47,10 +48,12 @@ export async function explain(
       jobs,
       fresh,
       text: loaded.text,
-      onReruns: (nPoints) =>
+      onReruns: (nPoints) => {
+        isTraining = true;
         stderr.write(
           `Training again, with at most ${MAX_RERUNS} runs${nPoints > 1 ? ' per point' : ''}; Ctrl-C cancels.\n`,
-        ),
+        );
+      },
       onOutput: output.add,
       onProgress: (progress) => {
         const before = found;
@@ -59,7 +62,7 @@ export async function explain(
         const { point, done, total } = progress;
         status.show(
           [
-            `point ${point}: ${done} of at most ${total} ${progress.partial ? 'runs' : 'simulations'}`,
+            `point ${point}: ${done} of at most ${total} ${isTraining ? 'runs' : 'simulations'}`,
             ...latest.slice(0, 1),
           ].join('; '),
         );

@@ -38,6 +38,24 @@ describe('explanations in a plain page', () => {
     await shoot('explain-trainings');
   });
 
+  it('compare the same seeds as the two explanations below', async () => {
+    const { panel, run } = await openPlainPanel();
+    await run(`experiment noisy {
+      train quadratic([1, 2], noise: 1) with sgd(lr) across workers(2, computeTime: 1 s) until loss < 0.05 within 500 steps
+      vary lr = [0.02, 0.1]
+    }`);
+    await panel.locator('.figures tbody button').first().click();
+    await panel.getByLabel('Compare with').selectOption({ index: 1 });
+    const ofOneSeed = await panel.getByText('times as long as').innerText();
+    await panel.getByRole('button', { name: 'Explain' }).click();
+    await panel.getByText('Other changes and limitations').nth(1).waitFor();
+    const texts = await panel.locator('.explanation-text').allInnerTexts();
+    const [slow, fast] = texts.map((text) => Number(/([\d.]+)\ssteps/.exec(text)?.[1]));
+    const errorOf = (text: string): number => Math.abs(Number(/([\d.]+)\stimes/.exec(text)?.[1]) - slow / fast);
+    assert.ok(errorOf(ofOneSeed) > 0.01);
+    assert.ok(errorOf(await panel.locator('.comparison').innerText()) < 0.01);
+  });
+
   it('fold what matters less about two collectives', async () => {
     const { panel, runFile, shoot } = await openPlainPanel();
     await runFile('examples/bottleneck.syncline', 'race');

@@ -9,7 +9,7 @@ import {
   sharesText,
   timeFactors,
 } from '../../../runtime/report/explanation/training/time-factors.ts';
-import { gapText } from '../../../runtime/report/explanation/training/training-text.ts';
+import { trainingComparison } from '../../../runtime/report/explanation/training/training-text.ts';
 import { element } from '../element.ts';
 import type { CollectiveHost, CollectiveView } from './collective-view.ts';
 import { paragraph } from './explanation-parts.ts';
@@ -98,7 +98,9 @@ export function createTrainingView(host: CollectiveHost): TrainingView {
       const explanation = rerunsOf(point);
       return explanation ? [{ ...explanation, name: point.name }] : [];
     });
-    return [own && other && factorsComparison(own, other), second && gapText(first, second)].filter(Boolean).join(' ');
+    // The reruns have their own seeds, and all numbers of the paragraph must come from the same ones.
+    if (first?.factors && second?.factors) return trainingComparison(first, second);
+    return own && other ? factorsComparison(own, other) : '';
   }
 
   function draw(): void {

@@ -127,7 +127,7 @@ export function trainingComparison(first: NamedTraining, second: NamedTraining):
 }
 
 /** Names the change that removes most of the difference in time, if it removes half. Empty if there is no gap to explain. */
-export function gapText(first: NamedTraining, second: NamedTraining): string {
+function gapText(first: NamedTraining, second: NamedTraining): string {
   const isUnfit = (one: NamedTraining): boolean =>
     !one.time || !!shortfallText(one, one.hasTarget) || (one.hasTimeBudget && !one.hasTarget);
   if (isUnfit(first) || isUnfit(second)) return '';
