@@ -22,7 +22,7 @@ export interface SeedCurve extends PlacedCurve {
 }
 
 /** What a line does not show. Sentences are made from this, and never from its points. */
-export interface CurveFacts extends Pick<CurveGrid, 'extendedFrom' | 'hiddenUntil'> {
+export interface CurveFacts extends Pick<CurveGrid, 'extendedFrom' | 'firstArrival' | 'hiddenUntil'> {
   /** Whether a drawn value is interpolated between samples that differ much. */
   readonly isRough?: boolean;
   /** See `hasLateSamples`. */
@@ -91,7 +91,11 @@ export function curveSamples(
 
   const atEnd: FigureOf = (run, metric) => reader.read(run, metric, (values) => values.at(-1) ?? null);
   const facts: CurveFacts = {
-    ...(isOnAxis && { extendedFrom: grid.extendedFrom, hiddenUntil: grid.hiddenUntil }),
+    ...(isOnAxis && {
+      extendedFrom: grid.extendedFrom,
+      firstArrival: grid.firstArrival,
+      hiddenUntil: grid.hiddenUntil,
+    }),
     isRough,
     isLate: reader.isOverBytesSent && runs.some(hasLateSamples),
     last: () =>

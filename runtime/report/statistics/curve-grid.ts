@@ -11,6 +11,8 @@ export interface CurveGrid {
   readonly isAligned: boolean;
   /** From here on, some seeds have reached their target and keep their last value. */
   readonly extendedFrom?: number;
+  /** Where the first seed reaches its target, also if all seeds arrive together. */
+  readonly firstArrival?: number;
   /** Where the longest seed ends, if the grid ends much earlier. */
   readonly hiddenUntil?: number;
 }
@@ -36,6 +38,7 @@ export function curveGrid(seeds: readonly PlacedCurve[], others: readonly Placed
   const arrival = Math.min(...curves.filter(({ isExtended }) => isExtended).map(endOf));
   const marks = {
     ...(arrival < end && { extendedFrom: arrival }),
+    ...(arrival <= end && { firstArrival: arrival }),
     ...(end < SHOWN_SHARE * longest && { hiddenUntil: longest }),
   };
   const ofBudget = curves.flatMap(({ gridPositions = [] }) => gridPositions).filter((one) => !exceeds(one, end));

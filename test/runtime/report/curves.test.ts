@@ -5,6 +5,7 @@ import { withEarlier } from '../../../client/webview/earlier-run.ts';
 import type { ExperimentReport, SeriesChartModel } from '../../../runtime/api/report.ts';
 import type { RunRecord, SummaryRecord } from '../../../runtime/api/run.ts';
 import { answerOf } from '../../../runtime/charts/drawing/answer.ts';
+import { firstExtended } from '../../../runtime/charts/drawing/layers.ts';
 import { withoutEarlierRun } from '../../../runtime/charts/drawing/without-earlier-run.ts';
 import { chartSvg } from '../../../runtime/charts/files/chart-svg.ts';
 import { reportLatex } from '../../../runtime/charts/files/summary-latex.ts';
@@ -99,6 +100,21 @@ describe('a value during a run', () => {
 
 describe('the curve of several seeds', () => {
   const NOISY = 'train quadratic([1, 2], noise: 1) with sgd(0.05)';
+
+  it('marks seeds that arrive together only beside seeds that do not', async () => {
+    const marksWith = async (noises: string) => {
+      const report = await reportOf(
+        'train quadratic([1], noise: noise) with sgd(0.5) across workers(1, computeTime: 100 ms) until loss < 0.01 within 200 steps',
+        `vary noise = ${noises}`,
+        'repeat 6',
+        'chart line(x: wallClock, y: loss, series: noise)',
+      );
+      return firstChart(report).series.map((one) => firstExtended(one)?.x);
+    };
+    // Without noise, the loss is 0.5 / 4^k.
+    assertNear((await marksWith('[0, 1]'))[0], 0.3, 1e-6);
+    assert.deepEqual(await marksWith('[0, 1e-9]'), [undefined, undefined]);
+  });
 
   it('shows the arrival of all, and marks the first', async () => {
     const report = await reportOf(
