@@ -39,7 +39,9 @@ describe('a panel restored from an earlier session', () => {
 
   it('shows a run that the reload has ended as interrupted', async () => {
     const { uri } = await openFile('ended.syncline', SMALL);
-    const view: ResultsView = { ...kept.view, state: 'running', report: null };
+    // With its id, the panel would soon find the finished run in the history.
+    const { run: _, ...unrecorded } = kept.view;
+    const view: ResultsView = { ...unrecorded, state: 'running', report: null };
     await restore({ ...kept, source: String(uri), view });
     const drawn = await until('the panel has drawn', () => api.drawn(uri, 'small'));
     assert.equal(drawn.state, 'interrupted');
