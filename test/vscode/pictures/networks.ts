@@ -74,7 +74,7 @@ export const NETWORKS: readonly Picture[] = [
         'routes spray',
       ]);
       await showTimeline();
-      await panel.getByLabel('Lines').selectOption('rank');
+      await panel.getByLabel('Lines', { exact: true }).selectOption('rank');
       const timeline = panel.locator('.point-timelines');
       await timeline.evaluate((node) => node.scrollIntoView({ block: 'center' }));
       await capture(timeline, file, { margin: 10 });

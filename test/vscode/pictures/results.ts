@@ -1,6 +1,7 @@
 /** Pictures of charts beside their code, of a training's timeline, and of stored runs. */
 import { readFileSync } from 'node:fs';
 import { openProjectStore } from '../../../runtime/host/runs/project-store.ts';
+import { HANG_LIMIT } from '../../hang-limit.ts';
 import { until } from '../harness/until.ts';
 import { capture } from './capture.ts';
 import { exampleIn, lens, openText, type Picture, runText, type Stage, setWidth } from './stage.ts';
@@ -68,8 +69,22 @@ export const RESULTS: readonly Picture[] = [
     file: 'docs/images/study.png',
     viewport: { width: 1360, height: 720 },
     async take(stage, file) {
-      await runBeside(stage, 'study.syncline', exampleIn('docs/tutorial/study.md', 'study'), 780);
+      await runBeside(stage, 'study.syncline', exampleIn('docs/tutorial/study.md', 'study'), 830);
       await captureEditors(stage, file);
+    },
+  },
+  {
+    file: 'docs/images/study-explanation.png',
+    viewport: { width: 1700, height: 900 },
+    async take(stage, file) {
+      const { panel } = stage;
+      await runText(stage, 'why.syncline', exampleIn('docs/tutorial/study.md', 'study'));
+      await panel.locator('.figures tbody button').nth(1).click();
+      await panel.getByLabel('Compare with').selectOption('fewerBytes');
+      await panel.getByRole('button', { name: 'Explain' }).click();
+      await panel.getByText('Other changes and limitations').nth(1).waitFor({ timeout: HANG_LIMIT });
+      await panel.locator('.point').evaluate((point) => point.scrollIntoView());
+      await capture(panel.locator('.point'), file, { downTo: panel.locator('.training-explanation') });
     },
   },
   {
