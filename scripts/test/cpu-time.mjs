@@ -2,8 +2,8 @@
 // parent, such as the processes of VS Code and Chromium.
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** ms between samples. The time after the last one is not counted. */
-const INTERVAL = 1000;
+/** ms between samples, which grow rarer in a long step because they cost CPU time. The time after the last one is not counted. */
+const INTERVAL = { first: 1000, growth: 1.02, longest: 6000 };
 const TICKS_PER_SECOND = 100;
 
 /**
@@ -59,9 +59,15 @@ export function createCpuCounter(root) {
 export function measureCpuTime(pid) {
   if (process.platform !== 'linux' || pid === undefined) return () => undefined;
   const count = createCpuCounter(pid);
-  const timer = setInterval(() => count(readProcesses()), INTERVAL);
+  let delay = INTERVAL.first;
+  const sample = () => {
+    count(readProcesses());
+    delay = Math.min(delay * INTERVAL.growth, INTERVAL.longest);
+    timer = setTimeout(sample, delay);
+  };
+  let timer = setTimeout(sample, delay);
   return () => {
-    clearInterval(timer);
+    clearTimeout(timer);
     return count([]);
   };
 }
