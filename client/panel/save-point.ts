@@ -52,6 +52,6 @@ async function choosePoint(results: Results): Promise<PlaceOfPoint | undefined> 
     label: axes.map(({ name, unit }) => `${name} = ${shown(row[name], unit)}`).join(', '),
     row,
   }));
-  const picked = await vscode.window.showQuickPick(items, { placeHolder: 'Which point?' });
+  const picked = await vscode.window.showQuickPick(items, { placeHolder: 'Which point?', ignoreFocusOut: true });
   return picked && axesOfRow(picked.row);
 }

@@ -105,14 +105,15 @@ function choiceForFile(file: vscode.Uri, onScreen: ChartModel): SaveChoice | und
 
 async function chooseFormat(onScreen: ChartModel): Promise<SaveChoice | undefined> {
   const items = choicesToSave(onScreen).map((choice) => ({ ...choice, label: choice.name, detail: choice.summary }));
-  return vscode.window.showQuickPick(items, { placeHolder: 'Save the chart as' });
+  return vscode.window.showQuickPick(items, { placeHolder: 'Save the chart as', ignoreFocusOut: true });
 }
 
 async function chooseWidth(model: ChartModel): Promise<ChartModel | undefined> {
   const items = widthsOf(model).map(({ name, summary, chart }) => ({ label: name, description: summary, chart }));
   if (items.length === 1) return model;
   const placeHolder = 'Width of the figure; `centimeters` in a chart line sets any other';
-  return (await vscode.window.showQuickPick(items, { placeHolder }))?.chart;
+  // The previous question returns the focus to the panel with a delay, which would close this one.
+  return (await vscode.window.showQuickPick(items, { placeHolder, ignoreFocusOut: true }))?.chart;
 }
 
 async function chooseChart(titles: readonly string[]): Promise<number | undefined> {
