@@ -1,6 +1,7 @@
 /** Where a rewrite does change something. `documented` is the start of the reason in docs/reference/equivalence.md. */
 import type { AstNode } from 'langium';
 import * as ast from '../../language/generated/ast.ts';
+import { goalOf } from '../../runtime/charts/drawing/metric-goal.ts';
 import { isInside, isPerStep, type Places, textOf } from './places.ts';
 
 export const EXCEPTIONS = {
@@ -14,6 +15,14 @@ export const EXCEPTIONS = {
     excludes: (node: AstNode, places: Places): boolean =>
       isInside(node, (one) => one.$containerProperty === 'condition' && ast.isExpect(one.$container)) &&
       places.inputsOf(node).every((input) => places.axes.includes(textOf(input))),
+  },
+  namesWithDirections: {
+    documented: 'The name is the only hint which values are better',
+    excludes: (node: AstNode, name: string, { experiment, directions }: Places): boolean =>
+      ast.isLetDeclaration(node) &&
+      node.$container === experiment &&
+      !directions[node.name] &&
+      goalOf({ label: name, unit: '' }) !== undefined,
   },
   movedComparisons: {
     documented: 'A function or a column can serve several purposes',

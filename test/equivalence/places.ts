@@ -44,10 +44,12 @@ export class Places {
   readonly model: ast.Model;
   readonly experiment: ast.Experiment;
   readonly axes: readonly string[];
+  readonly directions: NonNullable<ExperimentReport['directions']>;
   /** The units of the numeric axes, columns and metrics. */
   readonly #units: ReadonlyMap<string, string>;
 
-  constructor(text: string, { axes, metrics, rows }: ExperimentReport) {
+  constructor(text: string, { axes, metrics, rows, directions = {} }: ExperimentReport) {
+    this.directions = directions;
     this.model = parser.parse<ast.Model>(text).value;
     [this.experiment] = AstUtils.streamAst(this.model).filter(ast.isExperiment);
     this.axes = this.all(ast.isAxis).map(({ name }) => name);

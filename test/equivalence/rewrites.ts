@@ -200,7 +200,9 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
     const isScope = (node: AstNode): node is AstNode =>
       [ast.isList, ast.isKindDeclaration, ast.isExperiment].some((is) => is(node));
     const scope = AstUtils.getContainerOfType(variable, isScope) as AstNode;
-    const [name] = shuffled(random, [...namesInUse(places), ...BUILT_IN_NAMES]).filter((one) => !mentions(scope, one));
+    const [name] = shuffled(random, [...namesInUse(places), ...BUILT_IN_NAMES]).filter(
+      (one) => !mentions(scope, one) && !EXCEPTIONS.namesWithDirections.excludes(variable, one, places),
+    );
     const text = textOf(scope).replace(new RegExp(`\\b${variable.name}\\b`, 'g'), name);
     return {
       edits: [{ ...rangeOf(scope), text }],
