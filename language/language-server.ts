@@ -2,7 +2,7 @@
 import { DocumentState, URI } from 'langium';
 import { DefaultLanguageServer, type LangiumSharedServices } from 'langium/lsp';
 import { CodeActionKind, type InitializeParams, type InitializeResult } from 'vscode-languageserver';
-import { selectionRanges } from './editor/selection-ranges.ts';
+import { selectionRanges } from './editor/navigation/selection-ranges.ts';
 
 export class SynclineLanguageServer extends DefaultLanguageServer {
   constructor(services: LangiumSharedServices) {

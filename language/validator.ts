@@ -27,7 +27,7 @@ import { lacksModels } from './data-files.ts';
 import { DIAGNOSTIC_CODES } from './docs/diagnostics/list.ts';
 import { elaborated } from './document-analysis.ts';
 import type { AskClient } from './editor/client-abilities.ts';
-import { pageUri } from './editor/reference-pages.ts';
+import { pageUri } from './editor/navigation/reference-pages.ts';
 import { isExperiment, type Model } from './generated/ast.ts';
 import type { LogFault, MaybeEditor } from './guarded-lock.ts';
 import { isDeleted } from './incremental/workspace.ts';

@@ -2,7 +2,7 @@
 import { DocumentState } from 'langium';
 import { createServerRequestHandler, type LangiumSharedServices } from 'langium/lsp';
 import { type Connection, type InlayHintParams, ResponseError } from 'vscode-languageserver';
-import { SynclineInlayHintProvider } from '../language/editor/inlay-hints.ts';
+import { SynclineInlayHintProvider } from '../language/editor/hints/inlay-hints.ts';
 import { faultLog } from '../language/guarded-lock.ts';
 
 /** Replaces the handler of Langium, so it must be called after `startLanguageServer`. */

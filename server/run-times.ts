@@ -1,6 +1,6 @@
 /** Gives the editor the durations of earlier runs, and the speed of this machine. */
 import { unwatchFile, watchFile } from 'node:fs';
-import type { MeasuredTimes } from '../language/editor/run-time-label.ts';
+import type { MeasuredTimes } from '../language/editor/hints/run-time-label.ts';
 import { storeOfSettings } from '../runtime/host/cache/cache-folder.ts';
 import { type Duration, durationKey, durationsFile, readDurations } from '../runtime/host/cache/durations.ts';
 import { machineFactor } from './machine-factor.ts';

@@ -1,6 +1,6 @@
 /** The work that a thread can be given; see `portable-work.ts`. */
 
-import { LOWER_BOUND } from '../editor/lower-bound.ts';
+import { LOWER_BOUND } from '../editor/hints/lower-bound.ts';
 import { CHUNKS } from './chunk-sizes.ts';
 import { DECLARED } from './declared-algorithms.ts';
 import { FIT } from './fit-on-graph.ts';

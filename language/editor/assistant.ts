@@ -5,7 +5,7 @@ import type { Catalogs } from '../catalogs.ts';
 import { adviceOf, describeName, searchReference } from '../docs/ask-reference.ts';
 import type { SynclineServices } from '../module.ts';
 import { analyzeOpened } from '../plan-request.ts';
-import { catalogAt } from './reference-pages.ts';
+import { catalogAt } from './navigation/reference-pages.ts';
 
 export const ASSIST_REQUEST = 'syncline/assist';
 

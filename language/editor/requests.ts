@@ -13,9 +13,9 @@ import type { SynclineServices } from '../module.ts';
 import { withPluginReplies } from '../pending-plugins.ts';
 import { readBuilt } from '../read-built.ts';
 import { ASSIST_REQUEST, type AssistQuestion, answerAssistant } from './assistant.ts';
+import { catalogAt, listPages, REFERENCE_REQUEST } from './navigation/reference-pages.ts';
 import { answerNetwork, answerSchedule, NETWORK_REQUEST, SCHEDULE_REQUEST } from './network/answer.ts';
 import { NUMBER_REQUEST, numberAt } from './number-at.ts';
-import { catalogAt, listPages, REFERENCE_REQUEST } from './reference-pages.ts';
 import { answerWrite } from './write/answer.ts';
 
 /** `flush` starts the builds that are delayed, so that the answer is about the newest text. */

@@ -13,7 +13,7 @@ import { referredName } from './names/referred-name.ts';
 import { isCallee } from './names/resolve.ts';
 import { visibleDeclarations } from './names/visible-declarations.ts';
 import { METRIC_GROUPS } from './operations/metric-groups.ts';
-import { mergeSwappedArguments } from './values/swapped-arguments.ts';
+import { mergeSwappedArguments } from './values/mistakes/swapped-arguments.ts';
 
 /** What names and lines of an experiment mean depends on the line that it runs. */
 const NEED_OPERATION =

@@ -5,7 +5,7 @@
 
 import { COLLECTIVE_NAMES, infoOf } from '../../runtime/api/collective.ts';
 import { BODY_WORDS } from '../docs/body-words.ts';
-import { freeName } from '../editor/free-name.ts';
+import { freeName } from '../editor/actions/free-name.ts';
 import { isCalledCollective } from '../generated/ast.ts';
 import { atEndOfLine, beyondEndOfLine, type Wanted } from '../parser-messages.ts';
 import { code, orList, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';

@@ -1,8 +1,8 @@
 /** Recognizers of lines that are written as in Python, YAML or the command line of a training program. */
 
 import { code, orList, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
-import { dashedKindAt } from '../semantics/values/kinds-called.ts';
-import { explainFlags, FLAGS } from '../semantics/values/program-flags.ts';
+import { dashedKindAt } from '../semantics/values/mistakes/kinds-called.ts';
+import { explainFlags, FLAGS } from '../semantics/values/mistakes/program-flags.ts';
 import { DECLARATIONS, STATEMENTS } from './first-words.ts';
 import type { SyntaxIssue, SyntaxSpot } from './syntax-spot.ts';
 import { lineAround, lineBefore } from './token.ts';

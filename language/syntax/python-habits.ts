@@ -1,6 +1,6 @@
 /** Recognizers of expressions and statements of Python that have another form here. */
 
-import { freeName } from '../editor/free-name.ts';
+import { freeName } from '../editor/actions/free-name.ts';
 import { code, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
 import { itemsAt } from './brackets.ts';
 import { declarationSpan } from './first-words.ts';

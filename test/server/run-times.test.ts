@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Range } from 'vscode-languageserver';
-import { estimatedLabel } from '../../language/editor/run-time-label.ts';
+import { estimatedLabel } from '../../language/editor/hints/run-time-label.ts';
 import { durationsFile, readDurations } from '../../runtime/host/cache/durations.ts';
 import { inFolder } from '../cli/call-cli.ts';
 import { experiment } from '../runtime/operations/sample-experiment.ts';

@@ -1,7 +1,7 @@
 /** The declarations of a test while it is written, and the parts that all categories share. The formatter lays them out. */
 import type { OfferedProperty } from '../../../runtime/api/add-test-request.ts';
 import { code } from '../../semantics/issues.ts';
-import { freeName } from '../free-name.ts';
+import { freeName } from '../actions/free-name.ts';
 import { openParams } from './arguments.ts';
 import type { TestedMethod } from './tested-method.ts';
 

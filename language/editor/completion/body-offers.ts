@@ -15,7 +15,7 @@ import { sourceText } from '../../semantics/context.ts';
 import { placeOf } from '../../semantics/functions/lookup.ts';
 import { docOf } from '../../semantics/names/doc-comment.ts';
 import { describeType } from '../../semantics/types.ts';
-import { WHAT_LOCAL } from '../describe-local.ts';
+import { WHAT_LOCAL } from '../hover/describe-local.ts';
 import { keywordOffer, type Offer, RANK } from './offer.ts';
 
 /** Statements that are valid at the place, and variables that an assignment can begin with. */

@@ -7,7 +7,7 @@ import type { LangiumSharedServices } from 'langium/lsp';
 import { type CompletionItem, CompletionItemKind, type Range } from 'vscode-languageserver';
 import { uriBeside } from '../../semantics/names/imported-uri.ts';
 import { isSynclineFile } from '../../syncline-files.ts';
-import { relativePath } from '../file-renames.ts';
+import { relativePath } from '../rename/file-renames.ts';
 
 /** The typed part of a path, and the range between the quotes. */
 export interface TypedPath {

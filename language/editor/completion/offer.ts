@@ -17,7 +17,7 @@ import { docOf } from '../../semantics/names/doc-comment.ts';
 import { describeType, numberOf, type Type } from '../../semantics/types.ts';
 import { dimensionOfUnit } from '../../semantics/values/unit-dimension.ts';
 import { tupleLineOf } from '../../syntax/unpacking.ts';
-import { describeFn } from '../describe-local.ts';
+import { describeFn } from '../hover/describe-local.ts';
 
 /** The groups of a list, in their order. */
 export const RANK = {

@@ -3,7 +3,7 @@
 import { listCallName } from '../../../runtime/base/expr/call-names.ts';
 import { LIST_CALLS, type ListFunction } from '../../../runtime/base/expr/list-functions.ts';
 import { timesDimension } from '../../../runtime/base/units/dimension.ts';
-import { freeName } from '../../editor/free-name.ts';
+import { freeName } from '../../editor/actions/free-name.ts';
 import * as ast from '../../generated/ast.ts';
 import { sliceAsComprehension } from '../../syntax/python-habits.ts';
 import { BROKEN, type Context, type Elaborated, type SpottedIssue, sourceText } from '../context.ts';

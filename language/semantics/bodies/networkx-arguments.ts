@@ -1,7 +1,7 @@
 /** Explains arguments of network functions that are written as in NetworkX. */
 
 import { OF, WEIGHT } from '../../../runtime/bodies/functions/graph-functions.ts';
-import { freeName } from '../../editor/free-name.ts';
+import { freeName } from '../../editor/actions/free-name.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Context, type SpottedIssue, sourceText } from '../context.ts';
 import { paramIn, type Signature } from '../functions/signatures.ts';

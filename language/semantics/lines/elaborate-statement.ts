@@ -5,7 +5,7 @@ import { type Context, constantOf, sourceText } from '../context.ts';
 import { paramOfArgument, type StatementOfKind, statementKindOf, statementKindsOf } from '../expectation.ts';
 import { simpleError, unknownName } from '../issues.ts';
 import { elaborateInPlace } from '../values/elaborate-expression.ts';
-import { paramsCalled } from '../values/other-parameters.ts';
+import { paramsCalled } from '../values/mistakes/other-parameters.ts';
 
 export interface StatementArguments {
   readonly kind: StatementKind;

@@ -20,7 +20,7 @@ import { resolveName } from '../names/resolve.ts';
 import { describeType, kindType, PURE_NUMBER, type Type, VECTOR } from '../types.ts';
 import { kindWithDefaults } from '../values/elaborate-call.ts';
 import { conform, elaborate, isDefined, isPureNumber, literal } from '../values/elaborate-expression.ts';
-import { productAsCall } from '../values/missing-product.ts';
+import { productAsCall } from '../values/mistakes/missing-product.ts';
 import { calledValue, isCallable } from './called-value.ts';
 import {
   asNumber,

@@ -9,7 +9,7 @@ import { calleeName, expectationAt } from '../expectation.ts';
 import { overloadsAt } from '../functions/lookup.ts';
 import { code, orList, replaceLikelyBy, simpleError } from '../issues.ts';
 import { methodAround } from '../methods/method-around.ts';
-import { kindsSpelled } from '../values/kinds-called.ts';
+import { kindsSpelled } from '../values/mistakes/kinds-called.ts';
 import { SPELLINGS, type Spelling } from './python-spellings.ts';
 import { referredName } from './referred-name.ts';
 

@@ -2,7 +2,7 @@
 import type { AnyDescriptor, Catalog, Category } from '../../../runtime/api/descriptor.ts';
 import * as ast from '../../generated/ast.ts';
 import { kindNamed } from '../bodies/declared-kinds.ts';
-import { kindsSpelled } from '../values/kinds-called.ts';
+import { kindsSpelled } from '../values/mistakes/kinds-called.ts';
 import { isMisspelling } from './nearest.ts';
 import { referredName } from './referred-name.ts';
 import { visibleDeclarations } from './visible-declarations.ts';

@@ -9,7 +9,7 @@ import { categoryFor, expectationAt, expectedOfAxis } from '../expectation.ts';
 import { functionsAt } from '../functions/lookup.ts';
 import { metricsAt } from '../operations/metrics-of.ts';
 import type { Type } from '../types.ts';
-import { kindsCalled } from '../values/kinds-called.ts';
+import { kindsCalled } from '../values/mistakes/kinds-called.ts';
 import { isTypoOf } from './nearest.ts';
 import { referredName } from './referred-name.ts';
 import { localsOf, reachableDeclarations } from './scope-provider.ts';

@@ -30,9 +30,9 @@ import { referredAxis } from '../lines/labelled-axis.ts';
 import { referredName } from '../names/referred-name.ts';
 import { isReportedAtCall } from '../values/checked-calls.ts';
 import { DEFERRED, findingsOf, isDeferredTopology } from '../values/kind-findings.ts';
+import { withArguments } from '../values/mistakes/with-argument.ts';
 import { describePick, oncePerValues, type Pick, type Varied, valueAt } from '../values/picks.ts';
 import { innerKinds } from '../values/valid-kind.ts';
-import { withArguments } from '../values/with-argument.ts';
 import { holdsInWholeSweep, WHOLE_SWEEP_CODES } from './whole-sweep.ts';
 
 /** Places that are reported. */

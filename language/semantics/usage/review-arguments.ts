@@ -12,11 +12,11 @@ import * as ast from '../../generated/ast.ts';
 import { type SpottedIssue, sourceText } from '../context.ts';
 import { warning } from '../issues.ts';
 import { referredAxis } from '../lines/labelled-axis.ts';
-import { billionsAsBytes } from '../values/billions-as-bytes.ts';
-import { passedBitsOrBytes } from '../values/bits-or-bytes.ts';
+import { billionsAsBytes } from '../values/mistakes/billions-as-bytes.ts';
+import { passedBitsOrBytes } from '../values/mistakes/bits-or-bytes.ts';
+import { withArguments } from '../values/mistakes/with-argument.ts';
 import { type Origin, originsOf } from '../values/origins.ts';
 import { describePick, type Pick, type Varied } from '../values/picks.ts';
-import { withArguments } from '../values/with-argument.ts';
 import { argumentsOf, type WrittenCall, writtenCalls } from './written-calls.ts';
 
 /** A part of the experiment's lines at one point. */

@@ -43,15 +43,15 @@ import {
   unitOfType,
   VECTOR,
 } from '../types.ts';
-import { ambiguousConstant } from './ambiguous-constant.ts';
-import { bitsOrBytes } from './bits-or-bytes.ts';
-import { dashedName } from './dashed-name.ts';
 import { elaborateCall } from './elaborate-call.ts';
 import { elaborateFilePath } from './elaborate-file-path.ts';
-import { mismatch } from './mismatch.ts';
-import { productAsQuantity } from './missing-product.ts';
-import { oddQuantity } from './odd-quantity.ts';
-import { warnOfSplitNumbers } from './split-number.ts';
+import { ambiguousConstant } from './mistakes/ambiguous-constant.ts';
+import { bitsOrBytes } from './mistakes/bits-or-bytes.ts';
+import { dashedName } from './mistakes/dashed-name.ts';
+import { mismatch } from './mistakes/mismatch.ts';
+import { productAsQuantity } from './mistakes/missing-product.ts';
+import { oddQuantity } from './mistakes/odd-quantity.ts';
+import { warnOfSplitNumbers } from './mistakes/split-number.ts';
 
 /** A missing expression elaborates to `BROKEN` without an issue: the parser has reported it. */
 export function elaborate(node: ast.Expression | undefined, context: Context): Elaborated {

@@ -20,8 +20,8 @@ import { BOOLEAN, describeType, isNumber, PURE_NUMBER, UNKNOWN, unitOfType } fro
 import { addWatch } from './add-watch.ts';
 import { elaborate, elaborateAs, isDefined } from './elaborate-expression.ts';
 import { elaborateLinkMetric } from './elaborate-link-metric.ts';
+import { unknownDuringRun } from './mistakes/unknown-during-run.ts';
 import { checkSingleDisplay, ownerOfValue } from './stated-traits.ts';
-import { unknownDuringRun } from './unknown-during-run.ts';
 
 /** `min(a, b)` is a function, `min(a, over: x)` a fold. */
 export function foldOfCall(call: ast.Call): FoldInfo | undefined {

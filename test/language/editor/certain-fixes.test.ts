@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { quickFixesFor } from '../../../language/editor/code-actions-from-tree.ts';
+import { quickFixesFor } from '../../../language/editor/actions/code-actions-from-tree.ts';
 import { rangeOf } from '../../../language/fixes/working-fixes.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { sample } from '../../size.ts';

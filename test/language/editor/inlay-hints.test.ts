@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { type InlayHint, Range } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { HINTS } from '../../../language/editor/inlay-hints.ts';
+import { HINTS } from '../../../language/editor/hints/inlay-hints.ts';
 import { itLong } from '../../size.ts';
 import { documentOf, services } from './editor-harness.ts';
 

@@ -1,7 +1,7 @@
 /** The steps of *Expand Selection* from the cursor `|`. */
 import assert from 'node:assert/strict';
 import type { SelectionRange } from 'vscode-languageserver';
-import { selectionRanges } from '../../../language/editor/selection-ranges.ts';
+import { selectionRanges } from '../../../language/editor/navigation/selection-ranges.ts';
 import { itLong } from '../../size.ts';
 import { atCursor } from './editor-harness.ts';
 

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { CancellationToken } from 'vscode-languageserver';
 import { createAnalyzer } from '../../../../language/analyze.ts';
+import { SynclineCodeActionProvider } from '../../../../language/editor/actions/code-actions.ts';
 import { NO_CLIENT } from '../../../../language/editor/client-abilities.ts';
-import { SynclineCodeActionProvider } from '../../../../language/editor/code-actions.ts';
 import { answerNetwork, answerSchedule } from '../../../../language/editor/network/answer.ts';
 import type { PointKinds } from '../../../../runtime/api/network-picture.ts';
 import { placeNetwork } from '../../../../runtime/charts/network/layout/place-network.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { listPages } from '../../../../language/editor/reference-pages.ts';
+import { listPages } from '../../../../language/editor/navigation/reference-pages.ts';
 import { chosenEntry, type SearchedTexts, searchWords } from '../../../../runtime/base/text/search-words.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 

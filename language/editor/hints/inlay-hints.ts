@@ -1,0 +1,264 @@
+/**
+ * Inlay hints, each with a setting `syncline.inlayHints.<kind>`. The table maps each kind to its function; nothing is
+ * simulated.
+ */
+
+import {
+  type AstNode,
+  Cancellation,
+  type CstNode,
+  GrammarUtils,
+  interruptAndCheck,
+  type LangiumDocument,
+} from 'langium';
+import type { InlayHintProvider } from 'langium/lsp';
+import { type InlayHint, InlayHintKind, type InlayHintParams, type Position } from 'vscode-languageserver';
+import type { Catalog } from '../../../runtime/api/descriptor.ts';
+import { isOperation } from '../../../runtime/api/operations.ts';
+import { type AxisGroup, type Experiment, estimatedPart } from '../../../runtime/api/plan.ts';
+import { rowsOf } from '../../../runtime/base/expr/axis-values.ts';
+import { countPoints } from '../../../runtime/base/expr/grid.ts';
+import { countRuns } from '../../../runtime/base/expr/searched-axes.ts';
+import { formatQuantity } from '../../../runtime/base/units/format.ts';
+import { PluginFault } from '../../../runtime/sdk/validation/plugin-fault.ts';
+import { askThread } from '../../background/ask-thread.ts';
+import type { Delegate, PortableWork } from '../../background/portable-work.ts';
+import { ESTIMATE } from '../../background/run-time.ts';
+import type { Catalogs } from '../../catalogs.ts';
+import { elaborated } from '../../document-analysis.ts';
+import * as ast from '../../generated/ast.ts';
+import { objectSlots, perObject } from '../../queries/per-object.ts';
+import type { Slot } from '../../queries/slot.ts';
+import { constantOf } from '../../semantics/context.ts';
+import type { ElaboratedFile } from '../../semantics/elaborate-file.ts';
+import { type Estimated, IN_BACKGROUND, quickEstimate } from '../../semantics/estimates/estimate-time.ts';
+import { finished, finishedWithPauses } from '../../semantics/estimates/run-steps.ts';
+import { paramAt } from '../../semantics/expectation.ts';
+import { unitOfType } from '../../semantics/types.ts';
+import { unaffectedPlanOf } from '../../semantics/unaffected-experiments.ts';
+import { childrenOf } from '../../syntax/walk-tree.ts';
+import { countOf } from '../count-of.ts';
+import { describeShape } from '../hover/describe-shape.ts';
+import { LOWER_BOUND } from './lower-bound.ts';
+import { memoryText } from './memory-text.ts';
+import { type MethodHints, methodHints } from './method-hints.ts';
+import { estimatedLabel, type Machine, type MeasuredTimes, measuredLabel } from './run-time-label.ts';
+
+/** Names of the settings. */
+export type HintKind =
+  | 'networkSizes'
+  | 'pointCounts'
+  | 'valueCounts'
+  | 'constants'
+  | 'parameterNames'
+  | 'lowerBounds'
+  | 'callCosts'
+  | 'ownAndCommon';
+
+/** Reads the settings under `syncline.inlayHints`; missing ones are on. */
+export type ReadHintSettings = () => Promise<Partial<Record<HintKind, boolean>> | undefined>;
+
+interface Known {
+  readonly catalog: Catalog;
+  readonly file: ElaboratedFile;
+  /** Worker threads of a run. */
+  readonly nWorkers: number;
+  readonly times: MeasuredTimes | undefined;
+  /** Does slow work in another thread; `undefined` if it has no result. */
+  readonly ask: <T>(work: PortableWork<Estimated, T>, experiment: Experiment) => Promise<T | undefined>;
+  readonly token: Cancellation.CancellationToken;
+}
+
+type Hint = InlayHint | undefined;
+/** Must not read the tree after it has returned. */
+type HintsOf = (node: AstNode, known: Known) => Hint | Promise<Hint>;
+
+export const HINTS: Readonly<Record<HintKind, HintsOf>> = {
+  networkSizes: networkSize,
+  pointCounts: pointCount,
+  valueCounts: valueCount,
+  constants: constantValue,
+  parameterNames: parameterName,
+  lowerBounds: lowerBound,
+  callCosts: (node, known) => ofMethod('costs', node, known),
+  ownAndCommon: (node, known) => ofMethod('places', node, known),
+};
+
+/** A plan stays the same object until its experiment or the catalog changes. */
+const slotsOfWork = perObject('slow hints', ({ name }: { readonly name: string }) =>
+  objectSlots<Experiment, unknown>(`hint: ${name}`),
+);
+
+export class SynclineInlayHintProvider implements InlayHintProvider {
+  private readonly catalogs: Catalogs;
+  private readonly readSettings: ReadHintSettings;
+  private readonly machine: Machine;
+  private readonly delegate: Delegate | undefined;
+
+  constructor(catalogs: Catalogs, machine: Machine, readSettings: ReadHintSettings, delegate?: Delegate) {
+    this.machine = machine;
+    this.catalogs = catalogs;
+    this.readSettings = readSettings;
+    this.delegate = delegate;
+  }
+
+  async getInlayHints(document: LangiumDocument, params: InlayHintParams): Promise<InlayHint[]> {
+    return (await this.beginHints(document, params, Cancellation.CancellationToken.None)).hints;
+  }
+
+  /** Resolves when the tree is not needed any more; `hints` may still wait for labels from another thread. */
+  async beginHints(
+    document: LangiumDocument,
+    { range }: InlayHintParams,
+    token: Cancellation.CancellationToken,
+  ): Promise<{ readonly hints: Promise<InlayHint[]> }> {
+    const settings = (await this.readSettings()) ?? {};
+    const { nWorkers, readTimes } = this.machine;
+    const times = await readTimes?.();
+    const wanted = Object.entries(HINTS).filter(([kind]) => settings[kind as HintKind] !== false);
+    const catalog = this.catalogs(document);
+    const ask: Known['ask'] = (work, experiment) => this.resultOf(work, experiment, catalog, token);
+    const known = { catalog, file: elaborated(document, catalog), nWorkers, times, ask, token };
+    const { start, end } = range;
+    const begun: (Hint | Promise<Hint>)[] = [];
+    const visit = (node: AstNode): void => {
+      const first = begun.length;
+      for (const [, hintOf] of wanted) {
+        const hint = hintOf(node, known);
+        if (hint) begun.push(hint);
+        // Nobody waits for it if the request is cancelled.
+        if (hint instanceof Promise) hint.catch(() => undefined);
+      }
+      // Of hints in one place, that of a statement follows that of its last call.
+      const ofStatement = ast.isBlock(node.$container) ? begun.splice(first) : [];
+      for (const child of childrenOf(node)) visit(child);
+      begun.push(...ofStatement);
+    };
+    for (const declaration of (document.parseResult.value as ast.Model).declarations) {
+      const lines = declaration.$cstNode?.range;
+      if (!lines || lines.end.line < start.line || lines.start.line > end.line) continue;
+      await interruptAndCheck(token);
+      visit(declaration);
+    }
+    const isInRange = (hint: Hint): hint is InlayHint =>
+      hint !== undefined && hint.position.line >= start.line && hint.position.line <= end.line;
+    return { hints: Promise.all(begun).then((hints) => hints.filter(isInRange)) };
+  }
+
+  private async resultOf<T>(
+    work: PortableWork<Estimated, T>,
+    experiment: Experiment,
+    catalog: Catalog,
+    token: Cancellation.CancellationToken,
+  ): Promise<T | undefined> {
+    const slot = slotsOfWork(work)(experiment) as Slot<T>;
+    const input = estimatedPart(experiment);
+    if (slot.isFilled) return slot.get(() => finished(work.run(input, catalog)));
+    const answer = await askThread(work, input, catalog, this.delegate, token).catch((error) => {
+      // The checks report the fault of a plugin; the hint is left out.
+      if (error instanceof PluginFault) return undefined;
+      throw error;
+    });
+    return answer && slot.fill(answer.found);
+  }
+}
+
+/** `64 ranks, 256 directed links` after a topology, `54 gradients, 97.29 MiB` after a workload. */
+function networkSize(node: AstNode, { catalog, file }: Known): Hint {
+  const found = ast.isKindDeclaration(node) && file.declarations.get(node);
+  if (!found || found === 'open' || found.expr?.op !== 'kind') return undefined;
+  // After a body the hint would be far below the name.
+  return behind(node.body ? openingBrace(node.body) : node.$cstNode, describeShape(found.expr, catalog));
+}
+
+/** `36 points × 5 seeds, ~2 s` at the end of the first line of an experiment. */
+function pointCount(node: AstNode, { file, catalog, nWorkers, times, ask }: Known): Hint | Promise<Hint> {
+  const experiment = ast.isExperiment(node) ? unaffectedPlanOf(node, file) : undefined;
+  if (!experiment || !ast.isExperiment(node)) return undefined;
+  const nRuns = countRuns(experiment);
+  const seeds = experiment.repeat > 1 ? ` × ${countOf(experiment.repeat, 'seed')}` : '';
+  const amount = experiment.search ? countOf(nRuns, 'run') : countOf(countPoints(experiment.axes), 'point') + seeds;
+  const hint = behind(openingBrace(node), amount);
+  const withLabel = (time: string | undefined): Hint =>
+    hint && time ? { ...hint, label: `${hint.label}, ${time}` } : hint;
+  const measured = times?.lastRunOf(experiment);
+  if (measured !== undefined) return withLabel(measuredLabel(measured));
+  const withTime = (onOneCore: number | null | undefined): Hint =>
+    withLabel(estimatedLabel(experiment, onOneCore ?? 0, nWorkers, times));
+  const quick = quickEstimate(experiment, catalog);
+  return quick === IN_BACKGROUND ? ask(ESTIMATE, experiment).then(withTime) : withTime(quick);
+}
+
+/** `12 values` after a `vary` line. */
+function valueCount(node: AstNode, { file }: Known): Hint {
+  const group = ast.isVary(node) && groupOf(node, file);
+  return group && group.searched?.form !== 'between'
+    ? behind(node.$cstNode, countOf(rowsOf(group).length, 'value'))
+    : undefined;
+}
+
+/**
+ * `time ≥ 960 ns … 1.966 ms` after an all-reduce, `69.7 of 80 GB per GPU` after a `pretrain` line or one with sites.
+ */
+function lowerBound(node: AstNode, { catalog, file, ask, token }: Known): Hint | Promise<Hint> {
+  if (!ast.isPretrain(node) && !ast.isTrain(node) && !ast.isAllReduce(node)) return undefined;
+  const position = node.$cstNode?.range.end;
+  const experiment = unaffectedPlanOf(node.$container, file);
+  if (!experiment || !position) return undefined;
+  if (!ast.isAllReduce(node))
+    return finishedWithPauses(memoryText(experiment, catalog), token).then((label) => remarkAt(position, label));
+  if (node.beside || !isOperation('allreduce', experiment.run)) return undefined;
+  return ask(LOWER_BOUND, experiment).then((label) => remarkAt(position, label));
+}
+
+/** `64 MiB` after a `let` with a calculation. */
+function constantValue(node: AstNode, { file }: Known): Hint {
+  if (!ast.isLetDeclaration(node) || isLiteral(node.value)) return undefined;
+  const found = file.declarations.get(node);
+  if (!found || found === 'open') return undefined;
+  const value = constantOf(found.expr);
+  if (typeof value === 'boolean') return behind(node.$cstNode, String(value));
+  if (typeof value !== 'number') return undefined;
+  return behind(node.$cstNode, formatQuantity(value, unitOfType(found.type), 6));
+}
+
+/** In the body of an optimizer: what a call costs, or whether the value of a line is own or common. */
+function ofMethod(kind: keyof MethodHints, node: AstNode, { file, catalog }: Known): Hint {
+  return behind(node.$cstNode, methodHints(node, file, catalog)?.[kind].get(node) ?? '');
+}
+
+/** `x:` before a positional argument, except for items of a list. */
+function parameterName(node: AstNode, { catalog }: Known): Hint {
+  if (!ast.isArgument(node) || node.name !== undefined || !node.value) return undefined;
+  const name = parameterOf(node, catalog);
+  const start = node.$cstNode?.range.start;
+  if (!name || !start || isCalled(node.value, name)) return undefined;
+  return { position: start, label: `${name}:`, kind: InlayHintKind.Parameter, paddingRight: true };
+}
+
+function parameterOf(node: ast.Argument, catalog: Catalog): string | undefined {
+  const match = paramAt(node, catalog);
+  return match && !match.isItem ? match.name : undefined;
+}
+
+const isCalled = (value: ast.Expression, name: string): boolean =>
+  ast.isNameReference(value) && value.target.$refText === name;
+
+function isLiteral(value: ast.Expression | undefined): boolean {
+  if (ast.isUnary(value)) return isLiteral(value.value);
+  return !value || ast.isQuantity(value) || ast.isNumberLiteral(value) || ast.isText(value) || ast.isFlag(value);
+}
+
+function groupOf(node: ast.Vary, file: ElaboratedFile): AxisGroup | undefined {
+  const index = node.$container.statements.filter(ast.isVary).indexOf(node);
+  return unaffectedPlanOf(node.$container, file)?.axes[index];
+}
+
+const openingBrace = (node: AstNode): CstNode | undefined => GrammarUtils.findNodeForKeyword(node.$cstNode, '{');
+
+const behind = (place: CstNode | undefined, label: string): Hint => place && remarkAt(place.range.end, label);
+
+/** Begins with a sign that the language does not have: `by *4 6 values` would read as code. */
+function remarkAt(position: Position, label: string | null | undefined): Hint {
+  return label ? { position, label: `▸ ${label}`, paddingLeft: true } : undefined;
+}
