@@ -23,6 +23,8 @@ const WANTED: Readonly<Record<string, string>> = {
   Statement: STATEMENT,
   Experiment: STATEMENT,
   KindDeclaration: '`=`',
+  Assignment: '`=`',
+  Parameter: '`:`',
   BodyStatement: BODY_LINE,
   Block: BODY_LINE,
   LetDeclaration: 'a name',

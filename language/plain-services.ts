@@ -41,9 +41,9 @@ import { SynclineScopeProvider } from './semantics/names/scope-provider.ts';
 import { SynclineServiceRegistry } from './syncline-files.ts';
 import { createParserWithLateLookahead } from './syntax/late-lookahead.ts';
 import { SynclineLexer } from './syntax/lexer.ts';
+import { withLowering } from './syntax/lowering.ts';
 import { withQuickErrors } from './syntax/quick-errors.ts';
 import { SynclineTokenBuilder } from './syntax/token-builder.ts';
-import { withUnpacking } from './syntax/unpacking.ts';
 import { withFaultsAsErrors } from './syntax/whole-parser.ts';
 import { checkModel, SynclineDocumentValidator } from './validator.ts';
 import { SynclineValueConverter } from './value-converter.ts';
@@ -108,7 +108,9 @@ export function plainModule(
   return {
     parser: {
       LangiumParser: (services) =>
-        withFaultsAsErrors(withUnpacking(withSlimTrees(withQuickErrors(createParserWithLateLookahead(services))))),
+        withFaultsAsErrors(
+          withLowering(withSlimTrees(withQuickErrors(createParserWithLateLookahead(services))), services),
+        ),
       TokenBuilder: () => new SynclineTokenBuilder(),
       Lexer: (services) => new SynclineLexer(services),
       ValueConverter: () => new SynclineValueConverter(),

@@ -65,9 +65,7 @@ export function createModule({
     names.set(key, names.get(key) ?? newName(wanted));
     return names.get(key) as string;
   }
-  /** Functions without a declaration compute the mean of a list, or list the components of a sorted one. */
-  const nameOfExpr = (expr: Expr): string =>
-    nameOf(expr, declared.get(expr)?.name ?? (expr.op === 'comprehension' ? 'components' : 'meanOfList'));
+  const nameOfExpr = (expr: Expr): string => nameOf(expr, declared.get(expr)?.name ?? generatedName(expr));
   const resolved = (kind: KindExpr): BuiltIn => (kind.body ? { body: kind.body } : builtIn(kind, catalog, texts));
 
   function translated(kind: KindExpr): TranslatedBody | undefined {
@@ -156,4 +154,10 @@ export function createModule({
     refusals,
   };
   return module;
+}
+
+/** A function without a declaration lists the components of a vector, computes `a < b < c`, or the mean of a list. */
+function generatedName(body: Expr): string {
+  if (body.op === 'comprehension') return 'components';
+  return body.op === 'binary' && body.operator === 'and' ? 'isBetween' : 'meanOfList';
 }

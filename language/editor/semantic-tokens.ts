@@ -16,6 +16,7 @@ import * as ast from '../generated/ast.ts';
 import { declarationSlots } from '../queries/per-declaration.ts';
 import { isLocal } from '../semantics/bodies/body-locals.ts';
 import { type Resolution, resolveName } from '../semantics/names/resolve.ts';
+import { isCopiedTarget } from '../syntax/lowering.ts';
 import { isTupleLine } from '../syntax/unpacking.ts';
 import { nodesIn } from '../syntax/walk-tree.ts';
 
@@ -95,7 +96,7 @@ export class SynclineSemanticTokenProvider extends AbstractSemanticTokenProvider
   }
 
   protected override highlightElement(node: AstNode, acceptor: SemanticTokenAcceptor): void {
-    if (isTupleLine(node)) return;
+    if (isTupleLine(node) || isCopiedTarget(node)) return;
     if (ast.isNameReference(node)) {
       const meaning = resolveName(node, this.catalogs(AstUtils.getDocument(node)));
       if (meaning) acceptor({ node, property: 'target', type: typeOf(meaning), modifier: modifierOf(meaning) });

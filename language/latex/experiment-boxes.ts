@@ -171,7 +171,7 @@ const onlyAverages = ({ declaration }: Source, catalog: Catalog): boolean =>
   });
 
 const compresses = ({ declaration, file }: Source): boolean =>
-  declaration.parameters.some(({ type }) => type.name === 'compressor') ||
+  declaration.parameters.some(({ type }) => type?.name === 'compressor') ||
   JSON.stringify(file.bodies.get(declaration)).includes('"category":"compressor"');
 
 /** A body that compresses its vectors itself has rules of its own for the compressor of the workers. */

@@ -3,6 +3,7 @@
 import { latexText } from '../../runtime/base/text/latex-text.ts';
 import * as ast from '../generated/ast.ts';
 import { referredName } from '../semantics/names/referred-name.ts';
+import { isChain } from '../syntax/lowering.ts';
 import { callFormula } from './call-formula.ts';
 import { escapeName, type SymbolOf } from './symbols.ts';
 
@@ -75,6 +76,10 @@ export function formula(node: ast.Expression, notation: Notation): string {
     const isElementwise = notation.hasMatmul && notation.isVector(node.left);
     const exponent = isElementwise ? `\\odot ${operand(node.right, notation)}` : of(ungrouped(node.right));
     return `{${operand(node.left, notation)}}^{${exponent}}`;
+  }
+  if (isChain(node)) {
+    const { operator, right: last } = node.right;
+    return `${of(node.left)} ${OPERATORS[operator] ?? operator} ${of(last)}`;
   }
   if (ast.isArithmetic(node) || ast.isComparison(node) || ast.isLogical(node)) return binaryFormula(node, notation);
   if (ast.isCall(node)) return callFormula(node, notation);

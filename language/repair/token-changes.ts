@@ -68,7 +68,7 @@ export function changesAt(place: ChangePlace): TokenChange[] {
 
 /** Keywords that only connect the parts of a statement, so that they follow from the other parts. */
 const isConnective = ({ path: { node } }: NextToken): boolean =>
-  !['operator', 'value', 'mode', 'collective'].includes(node.property ?? '');
+  !['operator', 'update', 'value', 'mode', 'collective'].includes(node.property ?? '');
 
 function insertion({ tokens, index, state }: ChangePlace, text: string, next: NextToken): TokenChange[] {
   const { rule } = next.path.node;

@@ -2,6 +2,7 @@
 import type { Lexer } from 'langium';
 import { advance, initialState, type ParserState } from '../syntax/parser-state.ts';
 import { advanceInLayout, nextLine, type SourceToken, sourceTokens } from '../syntax/source-tokens.ts';
+import { ASSIGNMENT_OPERATORS } from '../syntax/token.ts';
 import { braceByIndentation, type ChangePlace, changesAt, type TokenChange } from './token-changes.ts';
 
 /** Tokens before the error that are considered as its cause. */
@@ -42,7 +43,9 @@ export function viableChanges(broken: BrokenText): TokenChange[] {
     if (beginsStatement) break;
   }
   // A line that begins like an assignment is one, and not the rest of an unfinished line above it.
-  const target = [error - 1, error].find((index) => tokens[index]?.isFirstOnLine && tokens[index + 1]?.type === '=');
+  const target = [error - 1, error].find(
+    (index) => tokens[index]?.isFirstOnLine && ASSIGNMENT_OPERATORS.has(tokens[index + 1]?.type),
+  );
   const isJoined = target !== undefined && !readings[target].state.next.some(({ begins }) => begins);
   const tried = changes
     .filter(({ index, action }) => !isJoined || index < target || (index === target && action === 'append'))

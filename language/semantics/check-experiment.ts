@@ -14,6 +14,7 @@ import { type Estimated, IN_BACKGROUND, isUpperBound, quickEstimate, roughTime }
 import { duplicateName, simpleError, warning } from './issues.ts';
 import { lineOf } from './lines/line-of.ts';
 import { brokenPlugin } from './names/broken-plugin.ts';
+import { isPlaceholder } from './names/placeholder.ts';
 
 /** Points above which an experiment gets a warning: its table becomes unreadable. */
 const MANY_RUNS = 10_000;
@@ -30,6 +31,7 @@ export function checkNames(experiment: ast.Experiment, context: Context): void {
     const what = ast.isAxis(named) ? 'axis' : 'column';
     const spot = { node: named, property: 'name' };
     const first = seen.get(named.name);
+    if (isPlaceholder(first)) continue;
     if (first) context.report({ ...duplicateName(what, named.name, lineOf(first)), spot });
     else seen.set(named.name, named);
   }

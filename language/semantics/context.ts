@@ -99,6 +99,8 @@ export interface Context {
   readonly isInFocus?: (statement: AstNode) => boolean;
   /** Whether calls stay in the expression, instead of being replaced by their values. */
   readonly keepsCalls?: boolean;
+  /** The operands that `a < b < c` and `x[i] += v` use twice, so that they are elaborated once. */
+  readonly operands?: ReadonlyMap<AstNode, Elaborated>;
   /** Number of declarations whose elaboration waits for the current one. */
   readonly depth: number;
   /** Elaborated declarations and columns; `'open'` during elaboration, to detect cycles. */

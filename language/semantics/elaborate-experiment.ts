@@ -49,6 +49,7 @@ import { statedDisplays } from './lines/stated-displays.ts';
 import { measuresOf } from './methods/elaborate-body-measure.ts';
 import { docOf } from './names/doc-comment.ts';
 import { elaborateColumn } from './names/elaborate-name.ts';
+import { isRepeatedColumn } from './names/placeholder.ts';
 import { checkFabric } from './operations/check-fabric.ts';
 import { checkMetrics } from './operations/check-metrics.ts';
 import { checkNetworks } from './operations/check-networks.ts';
@@ -95,7 +96,7 @@ export function* elaborateExperiment(
   yield;
   const columns = statements
     .filter(ast.isLetDeclaration)
-    .filter((line) => !isNamedList(line, results))
+    .filter((line) => !isNamedList(line, results) && !isRepeatedColumn(line))
     .map((column) => columnOf(column, results));
   yield;
   const operation = lineThatRuns(node, context);

@@ -23,6 +23,7 @@ import { lineOf } from './lines/line-of.ts';
 import { brokenPlugin } from './names/broken-plugin.ts';
 import { checkImports } from './names/check-imports.ts';
 import { elaborateImportable } from './names/elaborate-name.ts';
+import { isPlaceholder } from './names/placeholder.ts';
 import { wholeModel, wordFor } from './names/visible-declarations.ts';
 import { ownFault } from './own-fault.ts';
 import { withoutFollowUps } from './without-follow-ups.ts';
@@ -229,7 +230,7 @@ function placesOfBodies(experiments: readonly ElaboratedExperiment[]): readonly 
 function checkDeclarationNames(model: ast.Model, context: Context): void {
   const seen = new Map<string, ast.Declaration>();
   for (const declaration of model.declarations) {
-    if (declaration.name === undefined || isTupleLine(declaration)) continue;
+    if (declaration.name === undefined || isTupleLine(declaration) || isPlaceholder(declaration)) continue;
     const what = wordFor(declaration);
     const key = `${what} ${declaration.name}`;
     const first = seen.get(key);

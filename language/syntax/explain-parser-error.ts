@@ -23,7 +23,6 @@ import {
 import { misspeltUnitAt } from './misspelt-unit.ts';
 import {
   assignmentWithoutLet,
-  changeInPlace,
   doubleStar,
   flagsOfProgram,
   lineOfYaml,
@@ -31,6 +30,7 @@ import {
   nameWithDashes,
   numberInWords,
   tokensInArgument,
+  unsupportedUpdate,
 } from './other-tools.ts';
 import {
   aliasWithParameters,
@@ -43,7 +43,6 @@ import {
   equalsAfterKeyword,
   factorInWords,
   keywordInOtherWords,
-  lastComma,
   loopInBrackets,
   marksOfLines,
   numberOfWorkers,
@@ -55,6 +54,7 @@ import {
   stateWithoutStart,
   stepsInOtherWords,
   switchForSwitched,
+  tupleOfOne,
 } from './other-words.ts';
 import {
   appendMethod,
@@ -184,7 +184,7 @@ const HABITS: readonly Habit[] = [
   chainedComparison,
   squareBrackets,
   missingComma,
-  changeInPlace,
+  unsupportedUpdate,
   returnWithoutValue,
   missingQuotes,
   missingName,
@@ -202,7 +202,7 @@ const HABITS: readonly Habit[] = [
   operatorInOtherWords,
   factorInWords,
   switchForSwitched,
-  lastComma,
+  tupleOfOne,
   curlyList,
   collectiveWithHyphens,
   assignmentWithoutLet,
@@ -369,8 +369,8 @@ function commaOutside({ found, wanted, text }: SyntaxSpot): SyntaxIssue | undefi
 function chainedComparison({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
   if (!found || !/^(<|<=|>|>=|==|!=)$/.test(found.image)) return undefined;
   if (!/(<|>|==|!=)/.test(lineBefore(text, found))) return undefined;
-  const message = `comparisons do not chain, found a second one at \`${found.image}\``;
-  return simpleError('syntax', message, 'join two with `and`: `a < b and b < c`');
+  const message = `only two comparisons of one direction chain, as in \`a < b <= c\`, found another \`${found.image}\``;
+  return simpleError('syntax', message, 'join the comparisons with `and`');
 }
 
 function squareBrackets({ found, previous, rule, text }: SyntaxSpot): SyntaxIssue | undefined {

@@ -11,7 +11,7 @@ import {
   type TokenizeOptions,
 } from 'langium';
 import { withinLimits } from './limits.ts';
-import type { Token, TokenType } from './token.ts';
+import { ASSIGNMENT_OPERATORS, type Token, type TokenType } from './token.ts';
 import { keywordsIn } from './token-builder.ts';
 
 const BEFORE = new Set(['(', '[', ',', ':']);
@@ -21,7 +21,7 @@ const COMPARISONS = new Set(['==', '!=']);
 const GOES_ON = new Set([...BEHIND, 'and', 'or', 'where', 'then', 'every', 'within', 'significantly', '}']);
 /** Optional last words of statements in bodies, which would otherwise consume the target of the next assignment. */
 const LAST_WORDS = new Set(['maximizes', 'reduces', 'wraps', 'break']);
-const AFTER_TARGET = new Set(['=', '[']);
+const AFTER_TARGET = new Set([...ASSIGNMENT_OPERATORS, '[']);
 /** Keywords that an expression follows, which can be a list. */
 const BEFORE_LISTS = new Set(['via', 'return', 'by']);
 
@@ -55,7 +55,8 @@ function isAssigned(tokens: readonly Token[], index: number): boolean {
   let depth = 0;
   for (let i = index + 1; i < tokens.length; i++) {
     const { image } = tokens[i];
-    if (image === '=' || (depth === 0 && image !== '[')) return depth === 0 && image === '=';
+    if (ASSIGNMENT_OPERATORS.has(image)) return depth === 0;
+    if (depth === 0 && image !== '[') return false;
     depth += Number(image === '[') - Number(image === ']');
   }
   return false;

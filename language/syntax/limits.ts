@@ -9,7 +9,7 @@ import { spellNumber } from '../../runtime/api/limits.ts';
 import { simpleError } from '../semantics/issues.ts';
 import { type ExplainedError, explainedAt } from './explained-error.ts';
 import { DECLARATIONS } from './first-words.ts';
-import type { Token } from './token.ts';
+import { ASSIGNMENT_OPERATORS, type Token } from './token.ts';
 
 /**
  * Brackets within brackets. The parser can read 70 round ones, and half as many lists or calls that are not closed yet.
@@ -58,7 +58,7 @@ const costOf = ({ opening, conditions, signs }: Level): number =>
 
 const OPENING = new Set(['(', '[', '{']);
 const CLOSING = new Set([')', ']', '}']);
-const SEPARATORS = new Set([',', '=', ':']);
+const SEPARATORS = new Set([',', ':', ...ASSIGNMENT_OPERATORS]);
 const OPERATORS = new Set([
   '+',
   '-',

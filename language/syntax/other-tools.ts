@@ -7,27 +7,14 @@ import { DECLARATIONS, STATEMENTS } from './first-words.ts';
 import type { SyntaxIssue, SyntaxSpot } from './syntax-spot.ts';
 import { lineAround, lineBefore } from './token.ts';
 
-const LOOSER_THAN_SUM = /[<>=]|\b(?:if|and|or|not|xor)\b/;
-
-/** `x -= lr * g` */
-export function changeInPlace({ found, rule, text }: SyntaxSpot): SyntaxIssue | undefined {
-  if (rule !== 'Assignment' || !found || !/^[-+*/^]$/.test(found.image)) return undefined;
-  if (text[found.startOffset + 1] !== '=') return undefined;
+/** `x ^= 2` has no fix, because it is an exclusive or in Python. */
+export function unsupportedUpdate({ found, rule, text }: SyntaxSpot): SyntaxIssue | undefined {
+  const operator = found && /^(?:\^|@|\*\*)=/.exec(text.slice(found.startOffset, found.startOffset + 3))?.[0];
+  if (rule !== 'Assignment' || !found || !operator) return undefined;
   const target = /\w+(?:\[[^\]]*\])*(?=\s*$)/.exec(lineBefore(text, found))?.[0] ?? 'x';
-  const sign = found.image;
-  const message = `there is no ${code(`${sign}=`)}`;
-  const [written, value] =
-    /^.=[ \t]*(.+?)(?=\s*(?:\/\/|\}|$))/m.exec(/^.*/.exec(text.slice(found.startOffset))![0]) ?? [];
-  if (written === undefined) return simpleError('syntax', message, `write ${code(`${target} = ${target} ${sign} …`)}`);
-  let outside = value;
-  while (/[([][^()[\]]*[)\]]/.test(outside)) outside = outside.replace(/[([][^()[\]]*[)\]]/g, '_');
-  const looser = /[-+]/.test(sign) ? new RegExp(`${LOOSER_THAN_SUM.source}${sign === '-' ? '|[-+]' : ''}`) : /[^\w.]/;
-  const replacement = `= ${target} ${sign} ${looser.test(outside) ? `(${value})` : value}`;
-  const fix = { ...replaceSafelyBy(replacement), title: `Write ${code(`${target} ${replacement}`)}` };
-  return {
-    ...simpleError('syntax', message, `write ${code(`${target} ${replacement}`)}`, [fix]),
-    length: written.length,
-  };
+  const meanings = operator === '^=' ? ['^', 'xor'] : [operator === '@=' ? '@' : '^'];
+  const hint = `write ${orList(meanings.map((sign) => `${target} = ${target} ${sign} …`))}`;
+  return { ...simpleError('syntax', `there is no ${code(operator)}`, hint), length: operator.length };
 }
 
 /** `g ** 2` */

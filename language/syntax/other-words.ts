@@ -250,12 +250,15 @@ export function choiceAfterValue({ found, text }: SyntaxSpot): SyntaxIssue | und
   return { ...issue, fixes: [replaceBy(meant)], span: [start + before.length - value.length, start + end] };
 }
 
-/** `[1, 2,]` */
-export function lastComma({ found, previous }: SyntaxSpot): SyntaxIssue | undefined {
-  if (previous?.image !== ',' || !/^[\])]$/.test(found?.image ?? '')) return undefined;
-  const message = `expected a value after the comma, found ${code(found!.image)}`;
+/** `(a,)` */
+export function tupleOfOne({ found, previous }: SyntaxSpot): SyntaxIssue | undefined {
+  if (previous?.image !== ',' || found?.image !== ')') return undefined;
+  const message = 'a tuple needs at least two values, found one';
   const fix = { title: 'Remove the comma', replacement: '', isLikely: true };
-  return { ...simpleError('syntax', message, 'remove the comma', [fix]), isBehindPrevious: true };
+  return {
+    ...simpleError('syntax', message, 'remove the comma, or use square brackets for a list', [fix]),
+    isBehindPrevious: true,
+  };
 }
 
 /** `vary n = {1, 2}` */

@@ -4,6 +4,7 @@
  */
 import { advance, closingToken, initialState, type ParserState, type Role } from './parser-state.ts';
 import { advanceInLayout, type Edit, nextLine, type SourceToken } from './source-tokens.ts';
+import { ASSIGNMENT_OPERATORS } from './token.ts';
 
 /** Stands for a name or value that is missing. */
 export const MISSING_NAME = 'missing__name';
@@ -63,7 +64,7 @@ function continueLine(state: ParserState, tokens: readonly SourceToken[], index:
   if (direct) return { types: [], state: direct };
   // A line may have several statements, but a single name is more likely a factor without its operator.
   const second = advance(state, token.type);
-  const isStatement = token.type !== 'ID' || ['=', '['].includes(tokens[index + 1]?.type);
+  const isStatement = token.type !== 'ID' || [...ASSIGNMENT_OPERATORS, '['].includes(tokens[index + 1]?.type);
   if (second && isStatement) return { types: [], state: second };
   const afterComma = advance(state, ',');
   const item = afterComma && advance(afterComma, token.type);

@@ -101,7 +101,7 @@ const WORDS = [/[A-Za-zµμ]+(?:\/[A-Za-z]+|[ \t]+per[ \t]+[A-Za-z]+)(?!\w)/y, /
 /** With blanks around the `/`: after a valid number this can be a division. */
 const DIVIDED = /[A-Za-zµμ]+[ \t]*\/[ \t]*[A-Za-z]+(?!\w)/y;
 /** `x = 1 b = 2` sets two variables; `b` is not a unit there. */
-const ASSIGNMENT = /(?:\s|\/\*[\s\S]*?\*\/|\/\/[^\n]*\n)*(?:=(?!=)|\[)/y;
+const ASSIGNMENT = /(?:\s|\/\*[\s\S]*?\*\/|\/\/[^\n]*\n)*(?:[-+*/]?=(?!=)|\[)/y;
 
 function looseQuantityAt(text: string, offset: number, before: readonly Token[]): string | undefined {
   const odd = oddNumberAt(text, offset, before);

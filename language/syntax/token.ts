@@ -19,3 +19,5 @@ export function lineAround(text: string, token: Token): { readonly line: string;
   const line = (before + /^.*/.exec(text.slice(token.startOffset))?.[0]).replace(/\s*(\/\/.*)?$/, '');
   return { line, span: [start, start + line.length] };
 }
+
+export const ASSIGNMENT_OPERATORS: ReadonlySet<string> = new Set(['=', '+=', '-=', '*=', '/=']);

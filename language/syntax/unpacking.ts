@@ -2,9 +2,8 @@
  * Lowers `let (a, b) = value` in the syntax tree. The written line declares a tuple named `(a, b)`, and is followed by
  * `let a = (a, b)[0]` and `let b = (a, b)[1]`, whose text is their name. Scopes, checks and editors then see plain `let` lines.
  */
-import { type AstNode, AstUtils, type LangiumParser } from 'langium';
+import { type AstNode, AstUtils } from 'langium';
 import * as ast from '../generated/ast.ts';
-import { nodesIn } from './walk-tree.ts';
 
 /** Tree walks skip properties that begin with `$`. */
 interface Lowered extends AstNode {
@@ -20,23 +19,7 @@ export const tupleLineOf = (node: Lowered | undefined): ast.LetDeclaration | und
 
 export const isTupleLine = (node: Lowered | undefined): boolean => node?.$unpacked !== undefined;
 
-/** Most texts need no walk of their tree. A comment can follow the keyword. */
-const MAY_UNPACK = /let\W*[(/]/;
-
-export function withUnpacking(parser: LangiumParser): LangiumParser {
-  const parse = parser.parse.bind(parser);
-  parser.parse = (input, options) => {
-    const result = parse(input, options);
-    if (MAY_UNPACK.test(input)) lowerLines(result.value);
-    return result as never;
-  };
-  return parser;
-}
-
-function lowerLines(root: AstNode): void {
-  const lines = nodesIn(root)
-    .filter(ast.isLetDeclaration)
-    .filter(({ name }) => name === '(');
+export function lowerTupleLines(lines: readonly ast.LetDeclaration[]): void {
   for (const line of lines) {
     const names = line.names.splice(0).filter(({ name }) => name !== undefined);
     line.name = `(${names.map(({ name }) => name).join(', ')})`;

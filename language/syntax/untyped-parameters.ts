@@ -12,10 +12,10 @@ const HEAD_WORDS = [...DECLARATIONS, 'def', 'func', 'function'].join('|');
 /** Later calls add little, and each is followed through the whole text. */
 const MOST_CALLS = 8;
 
-/** `fn cost(p, bytes)`, `optimizer mine(lr = 0.1)` */
+/** `fn cost(p, bytes)` */
 export function untypedParameters(spot: SyntaxSpot): SyntaxIssue | undefined {
   const { found, previous, rule, message, text, wholeText, catalog } = spot;
-  if (rule !== 'Parameter' || !found || !previous || !/^[=,)]$/.test(found.image)) return undefined;
+  if (rule !== 'Parameter' || !found || !previous || !/^[,)]$/.test(found.image)) return undefined;
   const head = [...text.slice(0, found.startOffset).matchAll(/^[ \t]*\w+ +(\w+) *\(/gm)].at(-1);
   const start = head ? head.index + head[0].length : 0;
   const list = head && itemsAt(text, start - 1);

@@ -44,7 +44,7 @@ const ours: Rule[] = [
   { name: 'constant.numeric.syncline', match: `(?<![\\w.])${number}` },
   { name: 'constant.language.syncline', match: words(CONSTANTS) },
   { name: 'keyword.operator.word.syncline', match: words(OPERATOR_WORDS) },
-  { name: 'keyword.operator.syncline', match: '\\.\\.<?|[=!<>]=|[-+*/^<>=]' },
+  { name: 'keyword.operator.syncline', match: '\\.\\.<?|[-+*/=!<>]=|[-+*/^<>=]' },
   // A word before a colon is the name of an argument or axis, even if it is also a keyword.
   { name: 'variable.parameter.syncline', match: '\\b[A-Za-z_]\\w*(?=\\s*:)' },
   {

@@ -51,7 +51,7 @@ const GUESSES: Readonly<Record<string, string>> = {
   'FSDP as a switch': plan('«use_fsdp: true|zero: 3», batch: 256, recompute: all'),
   'FSDP as a value': plan('«strategy: "FSDP"|zero: 3», batch: 256, recompute: all'),
   'FSDP with a strategy': plan('«fsdp: "shard_grad_op auto_wrap"|zero: 2», batch: 256, recompute: all'),
-  'an update in place with a power': method('x «-= gradient ** 3|= x - gradient ^ 3»'),
+  'an update in place with a power': method('x -= gradient «**|^» 3'),
   'a world size': 'topology t = h100(«world_size: 16|nodes: 2»)',
   'a short parameter in the singular': 'topology t = a100(1, «gpu|gpus»: 4)',
   'an assigned keyword of algorithms': `algorithm mine {

@@ -40,7 +40,7 @@ describe('precedence of operators', () => {
     it(`${written} is ${read}`, () => assert.equal(bracketed(written), read));
   }
 
-  for (const chain of ['a < b < c', 'a == b == c', 'a <= b > c']) {
+  for (const chain of ['a < b < c < d', 'a < b == c', 'a == b == c', 'a <= b > c']) {
     it(`${chain} is an error`, () => assert.throws(() => bracketed(chain)));
   }
 });

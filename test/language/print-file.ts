@@ -32,7 +32,7 @@ function printDeclaration(node: ast.Declaration): string {
 }
 
 function printParameter({ name, type, default: value }: ast.Parameter): string {
-  return `${name}: ${printType(type)}${value ? ` = ${printExpression(value)}` : ''}`;
+  return `${name}: ${printType(type as ast.TypeName)}${value ? ` = ${printExpression(value)}` : ''}`;
 }
 
 const printType = ({ name, item }: ast.TypeName): string => (item ? `${name}<${printType(item)}>` : name);

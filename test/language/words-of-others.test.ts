@@ -96,7 +96,7 @@ describe('words and units of other programs', () => {
       [`allreduce 1 B ${ON}\nlet a = 2 * 3 if time > 1 s else 4`, /write `if time > 1 s then 2 \* 3 else 4`/],
       [`allreduce 1 B ${ON}\nlet a = 7 % 2`, /the remainder of a division is written `7 mod 2`/],
       [`allreduce 1 B ${ON}\nexpect time ~= 1 s`, /an equation has a tolerance: `a == b within 1%`/],
-      [`allreduce n ${ON}\nvary n = [1 MiB, 4 MiB,]`, /expected a value after the comma/],
+      [`allreduce n ${ON}\nvary n = (1 MiB,)`, /a tuple needs at least two values/],
     ] as const) {
       const { issues } = await analyze(experiment(line));
       assert.ok(

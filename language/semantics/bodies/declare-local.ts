@@ -7,6 +7,7 @@ import { nodesIn } from '../../syntax/walk-tree.ts';
 import type { Context } from '../context.ts';
 import { simpleError } from '../issues.ts';
 import { lineOf } from '../lines/line-of.ts';
+import { isPlaceholder } from '../names/placeholder.ts';
 import type { Type } from '../types.ts';
 import { PURE_NUMBER } from '../types.ts';
 import { isDeclaredAround, isLocal, type Local, localsAround } from './body-locals.ts';
@@ -16,7 +17,7 @@ import { typeOfName } from './type-names.ts';
 export function declareLocal(node: Local, type: Type, context: Context): void {
   context.locals.set(node, type);
   const { name } = node;
-  if (name === undefined || isTupleLine(node)) return;
+  if (name === undefined || isTupleLine(node) || isPlaceholder(node)) return;
   const spot = { node: node as AstNode, property: 'name' };
   const before = localsAround(node, name).find((local) => local !== node && isDeclaredAround(local, node));
   if (before) {

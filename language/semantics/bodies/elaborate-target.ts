@@ -4,6 +4,7 @@ import type { Expr } from '../../../runtime/api/expr.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Context, sourceText } from '../context.ts';
 import { simpleError } from '../issues.ts';
+import { ambiguousPlaceholder } from '../names/placeholder.ts';
 import { referredName } from '../names/referred-name.ts';
 import { resolveName } from '../names/resolve.ts';
 import { describeType, PURE_NUMBER, type Type, UNKNOWN } from '../types.ts';
@@ -40,6 +41,11 @@ export function elaborateTarget(node: ast.Expression | undefined, context: Conte
   }
   if (!ast.isNameReference(node)) {
     if (node) refuse(node, `\`${sourceText(node)}\` cannot be assigned`, context);
+    return undefined;
+  }
+  const ambiguous = ambiguousPlaceholder(node);
+  if (ambiguous) {
+    context.report(ambiguous);
     return undefined;
   }
   const name = referredName(node);

@@ -6,6 +6,7 @@ import { isSynclineFile } from '../../syncline-files.ts';
 import type { Context } from '../context.ts';
 import { fileNotFound, simpleError, unknownName } from '../issues.ts';
 import { lineOf } from '../lines/line-of.ts';
+import { isPlaceholder } from './placeholder.ts';
 import { exportsOf, wordFor } from './visible-declarations.ts';
 
 export function checkImports(model: ast.Model, context: Context): void {
@@ -64,6 +65,7 @@ function checkNames(entry: ast.Import, path: string, taken: Map<string, Taken>, 
   const names = entry.names.map(({ target }) => target?.$refText);
   for (const declaration of offered) {
     if (declaration.name === undefined || (names.length > 0 && !names.includes(declaration.name))) continue;
+    if (isPlaceholder(declaration)) continue;
     const key = keyOf(declaration);
     const before = taken.get(key);
     taken.set(key, before ?? { node: declaration, path });

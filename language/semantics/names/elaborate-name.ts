@@ -43,6 +43,7 @@ import { definedByItself, openSince } from './defined-by-itself.ts';
 import { withVariantHint } from './kind-variants.ts';
 import { isTypoOf, nearest } from './nearest.ts';
 import { nearestOptions } from './nearest-options.ts';
+import { ambiguousPlaceholder } from './placeholder.ts';
 import { progressAxesAt, progressAxisOf } from './progress-axes.ts';
 import { referredName } from './referred-name.ts';
 import { resolveName } from './resolve.ts';
@@ -52,6 +53,11 @@ import { placeOf, withCatalogHint } from './unknown-kind.ts';
 import { visibleDeclarations, wholeModel, wordFor } from './visible-declarations.ts';
 
 export function elaborateName(node: ast.NameReference, context: Context): Elaborated {
+  const ambiguous = ambiguousPlaceholder(node);
+  if (ambiguous) {
+    context.report(ambiguous);
+    return BROKEN;
+  }
   const name = referredName(node);
   const meaning = resolveName(node, context.catalog);
   // An undeclared variable can have the name of a kind or a function, such as `gamma`.

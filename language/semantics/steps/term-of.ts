@@ -140,7 +140,7 @@ function termOfCall(node: ast.Call, scope: Scope): Term {
   const name = calleeName(node) ?? '';
   const kind = calledValue(node);
   if (kind) {
-    const isSchedule = ast.isParameter(kind) && kind.type.name === 'schedule';
+    const isSchedule = ast.isParameter(kind) && kind.type?.name === 'schedule';
     return isSchedule ? terms.apply(SCHEDULE_CALL, termOf(node.callee, scope), ...args) : terms.unknown();
   }
   const declared = declarationsNamed(node, name);

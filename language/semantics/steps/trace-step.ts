@@ -68,7 +68,10 @@ export function traceStep(
   const terms = createTermTable();
   const variables = new Map<string, Term>();
   for (const { name, type } of declaration.parameters) {
-    variables.set(name, terms.unknown({ parameter: name, isNonNegative: NON_NEGATIVE_TYPES.includes(type?.name) }));
+    variables.set(
+      name,
+      terms.unknown({ parameter: name, isNonNegative: NON_NEGATIVE_TYPES.includes(type?.name ?? '') }),
+    );
   }
   const given = ast.isKindDeclaration(declaration) ? GIVEN_NAMES[declaration.category as Body['category']] : [];
   for (const { name } of given ?? []) {

@@ -8,6 +8,7 @@ import { powerOfDimension, sameDimension, timesDimension } from '../../../runtim
 import { parseNumber, parseQuantity } from '../../../runtime/base/units/quantity.ts';
 import { PRODUCT } from '../../../runtime/bodies/methods/words/matrices.ts';
 import * as ast from '../../generated/ast.ts';
+import { isChain } from '../../syntax/lowering.ts';
 import { elaborateComprehension, elaborateIntegerRange, elaborateItem } from '../bodies/elaborate-lists.ts';
 import { isGraphCode } from '../bodies/given-names.ts';
 import { isItem } from '../bodies/items.ts';
@@ -44,6 +45,7 @@ import {
   VECTOR,
 } from '../types.ts';
 import { elaborateCall } from './elaborate-call.ts';
+import { elaborateChain } from './elaborate-chain.ts';
 import { elaborateFilePath } from './elaborate-file-path.ts';
 import { ambiguousConstant } from './mistakes/ambiguous-constant.ts';
 import { bitsOrBytes } from './mistakes/bits-or-bytes.ts';
@@ -56,6 +58,8 @@ import { warnOfSplitNumbers } from './mistakes/split-number.ts';
 /** A missing expression elaborates to `BROKEN` without an issue: the parser has reported it. */
 export function elaborate(node: ast.Expression | undefined, context: Context): Elaborated {
   if (!node) return BROKEN;
+  const known = context.operands?.get(node);
+  if (known) return known;
   const computed = (found: Elaborated): Elaborated => (context.keepsCalls ? found : precomputed(node, found, context));
   switch (node.$type) {
     case 'NumberLiteral':
@@ -108,6 +112,7 @@ export function elaborate(node: ast.Expression | undefined, context: Context): E
       return BROKEN;
     }
     default: {
+      if (isChain(node)) return computed(elaborateChain(node, context));
       const dashed = dashedName(node, context.catalog);
       if (dashed) context.report(dashed);
       return dashed ? BROKEN : computed(elaborateBinary(node, context));
@@ -186,9 +191,10 @@ function mayBeTuple(node: ast.Group | ast.Conditional): boolean {
     return name === 'contains' || declarationsNamed(node, name).some(ast.isFnDeclaration);
   }
   if (ast.isReturn(parent) || ast.isFnDeclaration(parent) || ast.isLetDeclaration(parent)) return true;
+  if (ast.isAssignment(parent)) return true;
   if (ast.isConditional(parent) && mayBeTuple(parent)) return true;
 
-  return isGraphCode(node) && [ast.isAssignment, ast.isComparison, ast.isConditional].some((is) => is(parent));
+  return isGraphCode(node) && (ast.isComparison(parent) || ast.isConditional(parent));
 }
 
 function elaborateGroup(node: ast.Group, context: Context): Elaborated {
@@ -300,7 +306,7 @@ function elaboratePower(node: ast.Power, context: Context): Elaborated {
 
 type Binary = ast.Arithmetic | ast.Comparison | ast.Logical;
 
-function elaborateBinary(node: Binary, context: Context): Elaborated {
+export function elaborateBinary(node: Binary, context: Context): Elaborated {
   const operand = (found: Elaborated): Elaborated =>
     found.type.is === 'boolean' && ['+', '-', '*'].includes(node.operator) && methodAround(node)
       ? asNumber(found)

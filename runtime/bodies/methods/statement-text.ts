@@ -10,7 +10,7 @@ import { wordNamed } from './words/words.ts';
 const LONGEST = 100;
 
 export function statementText({ statements }: Body, at: number): string {
-  const statement = statementsIn(statements).find((one) => one.at === at);
+  const statement = statementsIn(statements).findLast((one) => one.at === at);
   const text = statement ? headOf(statement) : '';
   return text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text;
 }

@@ -17,4 +17,4 @@ export const namesReadBy = (statement: BodyStatement | undefined): readonly stri
 ];
 
 export const operandsOf = ({ statements }: Body, at: number): readonly string[] =>
-  namesReadBy(statementsIn(statements).find((one) => one.at === at));
+  namesReadBy(statementsIn(statements).findLast((one) => one.at === at));

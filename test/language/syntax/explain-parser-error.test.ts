@@ -260,11 +260,11 @@ describe('syntax errors in a line', () => {
       inExperiment('        expect size == 1 MiB'),
     ));
 
-  it('comparisons in a chain', () =>
+  it('comparisons of two directions in a chain', () =>
     expectIssues(
       inExperiment(`
-        expect 1 us < time < 1 s
-                           ^ syntax comparisons do not chain, found a second one at \`<\`; join two with \`and\`: \`a < b and b < c\`
+        expect 1 us < time > 1 s
+                           ^ syntax only two comparisons of one direction chain
       `),
     ));
 

@@ -29,15 +29,15 @@ describe('incomplete lines', () => {
                       ^^ syntax expected \`from\`, found \`->\`; the line is \`reduce CHUNK from RANK to RANK\`
       }
       optimizer moves(lr: real) {
-        x -= lr * gradient
-          ^^^^^^^^^^^^^^^^ syntax there is no \`-=\`; write \`x = x - lr * gradient\`
+        x ^= lr * gradient
+          ^^ syntax there is no \`^=\`; write \`x = x ^ …\` or \`x = x xor …\`
       }
     `));
 
   it('a parameter without its type, and types of other languages', () =>
     expectIssues(`
-      optimizer moves(lr = 0.1) { x = x - lr * gradient }
-                      ^^^^^^^^ syntax the parameter \`lr\` needs a type; write \`lr: real = 0.1\`
+      optimizer moves(lr) { x = x - lr * gradient }
+                      ^^ syntax the parameter \`lr\` needs a type; write \`lr: real\`
       optimizer turns(lr: float) { x = x - lr * gradient }
                           ^^^^^ name/unknown there is no type \`float\`; did you mean \`real\`?
     `));
