@@ -49,6 +49,7 @@ import { divisionComments } from './syntax/division-comments.ts';
 import { type Section, sectionsOf } from './syntax/sections.ts';
 import { type MarkedIssue, syntaxErrors } from './syntax/syntax-errors.ts';
 import { lostTexCommands } from './syntax/tex-in-texts.ts';
+import { pastedCalls } from './torch-optim/pasted-calls.ts';
 
 /** Data of a diagnostic for its quick fixes. */
 export interface DiagnosticData {
@@ -179,7 +180,7 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
     if (isDeleted(document)) return [];
     const catalog = this.catalogs(document);
     const all = await this.withSyntaxErrors(document, await super.validateDocument(...args), token);
-    const found = withPendingAsInformation(all, catalog);
+    const found = this.withPastedCalls(document, withPendingAsInformation(all, catalog));
     const text = document.textDocument.getText();
     const lexical = [...divisionComments(text), ...lostTexCommands(text)].map(({ issue, start, end }) =>
       this.diagnosticOf(issue, rangeOfOffsets(document, start, end)),
@@ -239,6 +240,26 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
       ...own.map(({ issue, range }) => this.diagnosticOf(issue, range)),
       ...found.filter((diagnostic) => !isInBroken(diagnostic) && !isFollowUp(diagnostic)),
     ];
+  }
+
+  /** The error of a call of `torch.optim` replaces the diagnostics of its parts. */
+  private withPastedCalls(document: LangiumDocument, found: readonly Diagnostic[]): readonly Diagnostic[] {
+    const spanOf = ({ range }: Diagnostic) => ({
+      start: document.textDocument.offsetAt(range.start),
+      end: document.textDocument.offsetAt(range.end),
+    });
+    // A plugin that is not loaded can have a kind with the same name.
+    const errors = found.filter(({ severity, data }) => severity === SEVERITIES.error && !data?.needsSetup);
+    const calls = pastedCalls(document, errors.map(spanOf), this.catalogs(document));
+    const replaced = new Set<Diagnostic>();
+    const ofCalls = calls.map(({ issue, start, end }) => {
+      const parts = found.filter((one) => start <= spanOf(one).start && spanOf(one).start < end);
+      for (const part of parts) replaced.add(part);
+      // The code tells the formatter and the debugger that the text does not parse.
+      const code = parts.some((part) => String(part.code).startsWith('syntax')) ? 'syntax' : issue.code;
+      return this.diagnosticOf({ ...issue, code }, rangeOfOffsets(document, start, end));
+    });
+    return [...ofCalls, ...found.filter((one) => !replaced.has(one))];
   }
 
   /** In an editor, the requests that come with a key are answered first, and later ones between two steps. */

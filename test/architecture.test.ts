@@ -164,8 +164,12 @@ describe('rules for the code', () => {
     const quoted = new RegExp(`'(${[...names].join('|')})'`);
     assert.match("catalog.find('topology', 'torus')", quoted);
     // The default of a parameter is the name of a kind, and `defineModel` gives this parameter to the models of
-    // plugins.
-    assert.deepEqual(offenders(quoted, ROOTS, ['runtime/plugins']), ['runtime/workloads/step/workload-params.ts']);
+    // plugins. The tables of `torch.optim` are hints, which may name kinds.
+    assert.deepEqual(offenders(quoted, ROOTS, ['runtime/plugins']), [
+      'runtime/workloads/step/workload-params.ts',
+      'language/torch-optim/optimizers.ts',
+      'language/torch-optim/schedulers.ts',
+    ]);
   });
 
   it('the list of programs that write flags is that of the catalog', () => {

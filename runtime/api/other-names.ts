@@ -7,7 +7,12 @@ export interface OtherNames {
    * another program is followed by that program: `'--tensor-model-parallel-size (Megatron-LM)'`. The reference shows them.
    */
   readonly knownAs?: readonly string[];
-  /** Further words that lead to it and are not shown, in lower case: other spellings, and related subjects. */
+  /** For a parameter: further names of the same value, in lower case. They are not shown, and a quick fix renames them. */
+  readonly synonyms?: readonly string[];
+  /**
+   * Further words that lead to it and are not shown, in lower case: other spellings, and related subjects. No quick fix
+   * renames such an argument, even if `knownAs` shows its name, because its value can mean something else.
+   */
   readonly calledElsewhere?: readonly string[];
 }
 
@@ -29,6 +34,7 @@ export const knownNamesOf = ({ knownAs = [] }: OtherNames): string[] => knownAs.
 export const otherNamesOf = (record: OtherNames & Aliased): string[] => [
   ...(record.aliases ?? []),
   ...knownNamesOf(record),
+  ...(record.synonyms ?? []),
   ...(record.calledElsewhere ?? []),
 ];
 

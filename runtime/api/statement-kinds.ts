@@ -58,14 +58,14 @@ export const LINK_KIND = {
       kind: 'bandwidth',
       doc: 'Bytes per second, per link and direction.',
       suggestions: ['16 GB/s', '25 GB/s', '50 GB/s', '400 Gbps'],
-      calledElsewhere: ['bw', 'speed', 'rate'],
+      synonyms: ['bw', 'speed', 'rate'],
     },
     latency: {
       kind: 'time',
       optional: true,
       doc: 'Time from sending the first byte until it arrives. Default: 0.',
       suggestions: ['150 ns', '300 ns', '1 us'],
-      calledElsewhere: ['delay'],
+      synonyms: ['delay'],
     },
     lanes: { kind: 'count', optional: true, doc: 'Number of parallel links. Default: 1.' },
     class: {

@@ -6,6 +6,7 @@ import { paramOfArgument, type StatementOfKind, statementKindOf, statementKindsO
 import { simpleError, unknownName } from '../issues.ts';
 import { elaborateInPlace } from '../values/elaborate-expression.ts';
 import { paramsCalled } from '../values/mistakes/other-parameters.ts';
+import { withReviewedRenames } from '../values/mistakes/rename-argument.ts';
 
 export interface StatementArguments {
   readonly kind: StatementKind;
@@ -58,7 +59,8 @@ export function argumentsOf(node: StatementOfKind, context: Context): StatementA
       const scale = logScaleArgument(argument, names);
       const meant = scale ? [scale] : paramsCalled(argument.name, kind);
       const issue = unknownName(`parameter of ${what} called`, argument.name, names, undefined, meant);
-      wrong({ ...issue, spot: scale ? { node: argument } : spot });
+      if (scale) wrong({ ...issue, spot: { node: argument } });
+      else wrong({ ...withReviewedRenames(issue, argument, kind), spot });
     }
   }
   const missing = names.filter((name) => isRequired(kind.params[name]) && !args.has(name));

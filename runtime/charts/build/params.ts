@@ -41,7 +41,8 @@ export const seriesParam = (what: string) =>
     kind: 'axis',
     optional: true,
     doc: `The axis whose values are drawn as separate ${what}, one colour per value.`,
-    calledElsewhere: ['color', 'colour', 'hue', 'group', 'legend', 'by'],
+    synonyms: ['color', 'colour', 'hue', 'group', 'by'],
+    calledElsewhere: ['legend'],
   }) as const;
 
 export const BAND_PARAM = {
@@ -128,13 +129,13 @@ export const FIGURE_PARAMS = {
     kind: 'text',
     optional: true,
     doc: 'Text at the horizontal axis, instead of `x`. The unit is added.',
-    calledElsewhere: ['xlabel'],
+    synonyms: ['xlabel'],
   },
   yTitle: {
     kind: 'text',
     optional: true,
     doc: 'Text at the vertical axis, instead of `y`. The unit is added. All labels can have formulas, such as `"$x_i^2$"`.',
-    calledElsewhere: ['ylabel'],
+    synonyms: ['ylabel'],
   },
   columns: {
     kind: 'count',

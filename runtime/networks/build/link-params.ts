@@ -10,7 +10,7 @@ export const LINK_PARAMS = {
     min: 0,
     exclusiveMin: true,
     suggestions: ['16 GB/s', '25 GB/s', '50 GB/s', '100 Gbps', '400 Gbps'],
-    calledElsewhere: ['bw', 'link bandwidth'],
+    synonyms: ['bw', 'link bandwidth'],
   },
   latency: {
     kind: 'time',
@@ -19,7 +19,7 @@ export const LINK_PARAMS = {
     min: 0,
     isUsual: true,
     suggestions: ['500 ns', '150 ns', '1 us', '5 us'],
-    calledElsewhere: ['delay', 'link latency'],
+    synonyms: ['delay', 'link latency'],
   },
   interfaces: {
     knownAs: ['NICs per rank'],

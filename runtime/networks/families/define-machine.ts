@@ -92,7 +92,7 @@ A job whose nodes take part with different rails can also send between rails; se
       },
       gpus: {
         knownAs: ['GPUs per node', '--nproc-per-node (torchrun)'],
-        calledElsewhere: ['worldsize'],
+        calledElsewhere: ['worldsize', 'num gpus', 'n gpus'],
         kind: 'count',
         default: gpus,
         min: 1,
@@ -103,6 +103,8 @@ A job whose nodes take part with different rails can also send between rails; se
       networkBandwidth: {
         knownAs: ['NIC bandwidth', 'inter-node bandwidth'],
         ...LINK_PARAMS.bandwidth,
+        synonyms: ['ib bandwidth', 'infiniband bandwidth'],
+        calledElsewhere: ['bw', 'link bandwidth'],
         default: networkBandwidth,
         doc: 'NIC bandwidth of each GPU, per direction.',
         suggestions: ['100 Gbps', '200 Gbps', '400 Gbps'],
@@ -110,6 +112,8 @@ A job whose nodes take part with different rails can also send between rails; se
       latency: { ...LINK_PARAMS.latency, default: 500e-9, isUsual: false, doc: 'Latency of a cable inside a node.' },
       networkLatency: {
         ...LINK_PARAMS.latency,
+        synonyms: [],
+        calledElsewhere: ['delay', 'link latency', 'ib latency', 'infiniband latency', 'inter-node latency'],
         default: 2e-6,
         isUsual: false,
         doc: 'Latency of a cable between a NIC and a switch; a message between two nodes pays it twice.',
@@ -117,6 +121,12 @@ A job whose nodes take part with different rails can also send between rails; se
       nodesPerUnit: added(UNIT_PARAMS.nodesPerUnit),
       oversubscription: added(UNIT_PARAMS.oversubscription),
     },
+    implied: [
+      {
+        names: ['nvlinkbandwidth', 'intranodebandwidth'],
+        hint: 'the links inside this machine are fixed; `superpod` has the parameter `bandwidth` for them',
+      },
+    ],
     examples: [`${name}(1)`, `${name}(nodes: 4)`],
     accelerator,
     ...(machine.gpuNames && { gpuNames: machine.gpuNames }),

@@ -16,7 +16,7 @@ the value depends on further axes, these are fixed at their first value, which t
       kind: 'figure',
       isAmount: true,
       doc: 'The quantity that the colour shows.',
-      calledElsewhere: ['color', 'colour', 'fill', 'z'],
+      synonyms: ['color', 'colour', 'fill', 'z'],
     },
     scale: scaleParam('the colours'),
     ...TITLE_PARAM,

@@ -93,13 +93,14 @@ After \`let\`, a call with only a file and \`label\` is a measurement. Add any o
     features: {
       ...TEXTS,
       doc: 'Names of the feature columns, in the order of the weights. By default, all columns except the labels and clients.',
-      calledElsewhere: ['usecols', 'columns', 'select'],
+      synonyms: ['select'],
+      calledElsewhere: ['usecols', 'columns'],
       columnNames,
     },
     omit: {
       ...TEXTS,
       doc: 'Names of columns that are not features, such as ids.',
-      calledElsewhere: ['drop', 'exclude', 'ignore'],
+      synonyms: ['drop', 'exclude', 'ignore'],
       columnNames,
     },
     header: {
@@ -112,7 +113,7 @@ After \`let\`, a call with only a file and \`label\` is a measurement. Add any o
       ...TEXTS,
       doc: 'Words and numbers that are read as empty cells. They replace the usual marks in columns of words, so `[]` makes `None` a class. Numeric columns also keep the usual marks.',
       suggestions: ['["unknown", "-999"]', '[]'],
-      calledElsewhere: ['navalues'],
+      synonyms: ['navalues'],
     },
     categorical: {
       ...TEXTS,

@@ -59,7 +59,8 @@ variance 1 / inputs, biases 0. **Available to optimizers**: labels, the data, an
       doc: 'Neurons of each hidden layer, from the input on; an empty list for a linear classifier.',
       default: [],
       suggestions: ['32', '64, 32'],
-      calledElsewhere: ['hidden', 'hidden sizes', 'hidden layers', 'hidden dim', 'layers', 'width'],
+      synonyms: ['hidden', 'hidden sizes', 'hidden dim', 'width'],
+      calledElsewhere: ['hidden layers', 'layers'],
     },
     data: { ...DATA_PARAM, suggestions: ['blobs', 'iris', 'digits'] },
     activation: {

@@ -64,7 +64,7 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
       optional: true,
       isAdded: true,
       doc: 'Whether the model adds a learned constant to its predictions; `false` by default.',
-      calledElsewhere: ['fitintercept', 'bias'],
+      synonyms: ['fitintercept', 'bias'],
     },
   },
   knownAs: ['linear regression', 'Lasso'],

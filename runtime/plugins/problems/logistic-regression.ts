@@ -50,7 +50,7 @@ separated: the loss goes to zero as the weights grow.
       doc: 'L2 regularization: the factor on half the squared norm of the weights, added to the loss.',
       default: 0,
       suggestions: ['0', '0.01'],
-      calledElsewhere: ['l2', 'lambda', 'ridge'],
+      synonyms: ['l2', 'lambda', 'ridge'],
     },
     ...MIXTURE_PARAMS,
     objective: OBJECTIVE_PARAM,

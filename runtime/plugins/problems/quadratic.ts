@@ -56,7 +56,7 @@ constant, so the metrics stay those of f. Use them to test a method: equal worke
       doc: 'Ratio of the largest to the smallest curvature; only used if `curvatures` is empty. The largest is then 1.',
       default: 10,
       suggestions: ['10', '100', '1000'],
-      calledElsewhere: ['kappa', 'condition number'],
+      synonyms: ['kappa', 'condition number'],
     },
     noise: {
       kind: 'real',

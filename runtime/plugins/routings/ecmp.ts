@@ -28,7 +28,7 @@ spread the load more evenly. The hash ignores bandwidths, so a slow link gets as
       max: 128,
       doc: 'Number of queue pairs per connection. Each has its own hash, and carries an equal part of every message.',
       suggestions: ['1', '4', '16'],
-      calledElsewhere: ['qps', 'qp'],
+      synonyms: ['qps', 'qp'],
     },
   },
   examples: ['ecmp', 'ecmp(queuePairs: 4)'],

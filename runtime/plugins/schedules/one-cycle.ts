@@ -27,18 +27,21 @@ its end one step later.
   params: {
     steps: { ...STEPS_PARAM, min: 2 },
     rise: {
+      knownAs: ['pct_start (PyTorch)'],
       kind: 'fraction',
       doc: 'Fraction of the steps in which the step size rises, below 1.',
       default: 0.3,
       suggestions: ['30%', '50%'],
     },
     start: {
+      calledElsewhere: ['div_factor'],
       kind: 'fraction',
       doc: 'Step size at the start, relative to `lr`.',
       default: 0.04,
       suggestions: ['0.04', '0.1'],
     },
     end: {
+      calledElsewhere: ['final_div_factor'],
       kind: 'fraction',
       doc: 'Step size at the end, relative to `lr`.',
       default: 4e-6,

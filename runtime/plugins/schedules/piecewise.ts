@@ -27,6 +27,7 @@ next one.
   ],
   params: {
     at: {
+      synonyms: ['milestones', 'boundaries'],
       kind: 'count',
       list: true,
       min: 1,
@@ -35,6 +36,7 @@ next one.
       suggestions: ['[1000]', '[300, 600]'],
     },
     values: {
+      calledElsewhere: ['gamma'],
       kind: 'real',
       list: true,
       min: 0,

@@ -30,7 +30,7 @@ export const STEPS_PARAM = {
   min: 1,
   optional: true,
   defaultsToRunLength: true,
-  calledElsewhere: ['total', 'total_steps', 'num_training_steps', 't_max'],
+  synonyms: ['total', 'total_iters', 'total_steps', 'num_training_steps', 't_max'],
   doc: 'Total number of steps, including the warm-up. By default the length of the run, if that is known before it starts.',
   suggestions: ['1000', '10000'],
 } as const satisfies Params[string];
@@ -44,7 +44,13 @@ export function requireSteps(steps: number | undefined): number {
 /** For schedules that decay over a given number of steps. */
 export const DECAY_PARAMS = {
   steps: STEPS_PARAM,
-  end: { kind: 'fraction', doc: 'Step size at the end, relative to `lr`.', default: 0, suggestions: ['0', '0.1'] },
+  end: {
+    calledElsewhere: ['eta_min', 'min_lr', 'end_value', 'lr_end'],
+    kind: 'fraction',
+    doc: 'Step size at the end, relative to `lr`.',
+    default: 0,
+    suggestions: ['0', '0.1'],
+  },
   ...WARM_UP_PARAMS,
 } as const satisfies Params;
 

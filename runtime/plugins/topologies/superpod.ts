@@ -78,11 +78,15 @@ l + S/(g b)) + 2 (m-1) (2 L + S/(n B))\`, with l and b inside nodes, L and B on 
     networkBandwidth: {
       knownAs: ['NIC bandwidth', 'inter-node bandwidth'],
       ...LINK_PARAMS.bandwidth,
+      synonyms: ['ib bandwidth', 'infiniband bandwidth'],
+      calledElsewhere: ['bw', 'link bandwidth'],
       doc: 'Bandwidth per direction of each NIC and of each cable between leaf and spine switches.',
       suggestions: ['200 Gbps', '400 Gbps'],
     },
     networkLatency: {
       ...LINK_PARAMS.latency,
+      synonyms: [],
+      calledElsewhere: ['delay', 'link latency', 'ib latency', 'infiniband latency', 'inter-node latency'],
       doc: 'Latency of each cable of a rail; a message between two nodes of a unit pays it twice.',
       suggestions: ['1 us', '2 us'],
     },

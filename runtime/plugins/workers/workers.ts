@@ -94,7 +94,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
       max: 1_000_000,
       doc: 'Number of workers.',
       suggestions: ['1', '8', '16', '20'],
-      calledElsewhere: ['n', 'workers', 'clients'],
+      synonyms: ['n', 'workers', 'clients'],
     },
     aggregator: {
       kind: 'kind',
@@ -105,7 +105,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
     },
     corrupted: {
       knownAs: ['Byzantine workers'],
-      calledElsewhere: ['malicious', 'attackers', 'adversaries', 'byzantine'],
+      calledElsewhere: ['malicious', 'attackers', 'adversaries', 'byzantine', 'byzantine workers'],
       kind: 'fraction',
       neutral: 0,
       fractionOf: 'count',
@@ -120,7 +120,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
       default: 'noAttack',
     },
     compressor: {
-      calledElsewhere: ['compression'],
+      synonyms: ['compression'],
       kind: 'kind',
       neutral: NO_COMPRESSOR,
       of: 'compressor',
@@ -147,7 +147,8 @@ without compression. The times of the slowest of n workers, of backup workers, o
       doc: 'Time that a worker needs to compute one gradient: a fixed time, a distribution, or a list with a time for each worker, such as `[sqrt(i) * 1 s for i in 1 .. 8]`. 0 takes the time of the workload in `gradient`; without one, `wallClock` only includes communication time.',
       default: 0,
       suggestions: ['10 ms', '100 ms'],
-      calledElsewhere: ['step time', 'compute', 'time per step'],
+      synonyms: ['compute'],
+      calledElsewhere: ['step time', 'time per step'],
     },
     jitter: {
       kind: 'real',
@@ -230,7 +231,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
       doc: 'Mean time between failures (MTBF) of a worker, with an exponential distribution; 0 for no failures.',
       default: 0,
       suggestions: ['50000 h'],
-      calledElsewhere: ['failure rate', 'mtbf'],
+      calledElsewhere: ['failure rate'],
     },
     restart: {
       knownAs: ['MTTR'],

@@ -123,6 +123,7 @@ a \`calibrate\` line.
       },
       power: {
         knownAs: ['TDP'],
+        calledElsewhere: ['tdp'],
         kind: 'real',
         default: power,
         min: 0,

@@ -118,7 +118,7 @@ describe('each mistake gives one message', () => {
       /`for each layer/,
     ],
     ['`days` without tokens', plan('expect days < 9'), /`for N tokens`/],
-    ['an unknown kind with a wrong parameter', train('AdamW(0.1, weight_decay: 0.1)'), /`adamw`/, /`weightDecay`/],
+    ['an unknown kind with a wrong parameter', train('Lion(0.1, weight_decay: 0.1)'), /`lion`/, /`weightDecay`/],
     [
       'an unknown kind with an option',
       experiment('train quadratc([1], start: random) with sgd(0.1) for 5 steps\n expect loss < 1'),

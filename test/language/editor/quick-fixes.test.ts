@@ -305,7 +305,7 @@ describe('fixing everything', () => {
     'topology a = tours(8, 8, bandwith: 16 GB/s)\nlet b = max(1, 2 ns)\ntopology c = torus(8, 8, bandwidth: 16)\n';
 
   it('applies fixes without alternatives', async () => {
-    const [all, ...others] = await offeredFor('topology a = tours(8)\nalgorithm b = ring(ordre: rank)\n', [
+    const [all, ...others] = await offeredFor('topology a = tours(8)\nalgorithm b = ring(Order: rank)\n', [
       CodeActionKind.SourceFixAll,
     ]);
     assert.deepEqual(others, []);

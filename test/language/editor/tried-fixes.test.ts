@@ -17,7 +17,7 @@ describe('quick fixes for a single mistake', () => {
     [
       ['allreduce 64 MiB on H100(nodes: 4) using nccl', 'Replace by `h100`'],
       ['pretrain llama3_8B with parallel(zero: 3) on h100(1)', 'Replace by `llama3_8b`'],
-      ['train quadratic(4) with AdamW(lr: 0.1) for 10 steps', 'Replace by `adamw`'],
+      ['train quadratic(4) with AdamW(lr: 0.1) for 10 steps', 'Replace by `adamw(lr: 0.1)`'],
       [`${PRETRAIN} parallel(zero: 3, micro_batch: 1) on h100(1)`, 'Replace by `microBatch`'],
       [`${PRETRAIN} parallel(tp: 8) on h100(1)`, 'Replace by `tensor`'],
       [`${PRETRAIN} parallel(tensor: 8, pipeline_model_parallel_size: 2) on h100(2)`, 'Replace by `pipeline`'],

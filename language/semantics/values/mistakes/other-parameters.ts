@@ -1,9 +1,12 @@
 /** Explains an argument that a kind does not have, by what other software calls so. */
 
 import type { AnyDescriptor, Catalog, Category } from '../../../../runtime/api/descriptor.ts';
-import { hasName, isCalled, knownNamesOf } from '../../../../runtime/api/other-names.ts';
+import { hasName, isCalled } from '../../../../runtime/api/other-names.ts';
 import { isRequired } from '../../../../runtime/api/statement-kinds.ts';
 import * as ast from '../../../generated/ast.ts';
+import { LEXEME } from '../../../syntax/lexemes.ts';
+import { applyEdits, type Edit } from '../../../syntax/source-tokens.ts';
+import { IMPLEMENTATION_PARAMS, MAXIMIZE_ADVICE, SGD_KINDS } from '../../../torch-optim/optimizers.ts';
 import { kindNamed } from '../../bodies/declared-kinds.ts';
 import { type SpottedIssue, sourceText } from '../../context.ts';
 import { findAxis } from '../../expectation.ts';
@@ -15,7 +18,9 @@ import { isMisspelling } from '../../names/nearest.ts';
 import { referredName } from '../../names/referred-name.ts';
 import { abbreviates } from '../../names/same-words.ts';
 import { placeOf } from '../../names/unknown-kind.ts';
+import { spanOfSpot } from '../../span.ts';
 import { impliedHint, impliedReplacement } from './kinds-called.ts';
+import { isSafeRename, meansParam, relatedParamHint, withReviewedRenames } from './rename-argument.ts';
 import { settingElsewhere } from './settings-elsewhere.ts';
 
 /** The parameters that have this name in any spelling, or are called so elsewhere. */
@@ -32,6 +37,7 @@ export function whereElse(name: string, kinds: readonly AnyDescriptor[]): string
   const kind = takers.find((one) => !Object.values(one.params).some(isRequired)) ?? takers[0];
   if (!kind) return undefined;
   const [param] = paramsCalled(name, kind);
+  if (!meansParam(name, param, kind)) return relatedParamHint(param, kind);
   const call = `${kind.name}(${param}: …)`;
   return `set it on the ${NOUNS[kind.category] ?? kind.category}, as in ${code(kind.category === 'schedule' ? `schedule: ${call}` : call)}`;
 }
@@ -39,7 +45,7 @@ export function whereElse(name: string, kinds: readonly AnyDescriptor[]): string
 const NOUNS: Partial<Record<Category, string>> = { workload: 'model', division: 'parallel layout' };
 
 /** Arguments of the optimizers of PyTorch that choose an implementation and do not change the result. */
-const WITHOUT_EFFECT = ['foreach', 'fused', 'capturable', 'differentiable', 'params'];
+const WITHOUT_EFFECT = [...IMPLEMENTATION_PARAMS.map(({ name }) => name), 'params'];
 
 /** `betas: (0.9, 0.95)` as `beta1: 0.9, beta2: 0.95`. */
 export function numberedArguments({ name, value }: ast.Argument, { params }: AnyDescriptor): string | undefined {
@@ -50,12 +56,14 @@ export function numberedArguments({ name, value }: ast.Argument, { params }: Any
 }
 
 /** A kind with all parameters of `own` that also takes every argument of the call: `momentum` for `sgd`. */
-function widerKind({ args }: ast.Call, own: AnyDescriptor, { kinds }: Catalog): AnyDescriptor | undefined {
+function widerKind({ args, callee }: ast.Call, own: AnyDescriptor, { kinds }: Catalog): AnyDescriptor | undefined {
   const has = (kind: AnyDescriptor, argument: ast.Argument): boolean =>
     argument.name === undefined ||
-    paramsCalled(argument.name, kind).length > 0 ||
+    WITHOUT_EFFECT.includes(argument.name) ||
+    renamedParam(argument.name, kind) !== undefined ||
     numberedArguments(argument, kind) !== undefined;
-  if (own.category !== 'optimizer' || 'declaration' in own) return undefined;
+  if (own.category !== 'optimizer' || 'declaration' in own || !hasName([own.name], sourceText(callee)))
+    return undefined;
   return kinds.find(
     (kind) =>
       kind.category === own.category &&
@@ -65,6 +73,44 @@ function widerKind({ args }: ast.Call, own: AnyDescriptor, { kinds }: Catalog): 
   );
 }
 
+const renamedParam = (name: string, kind: AnyDescriptor): string | undefined =>
+  paramsCalled(name, kind).find((one) => meansParam(name, one, kind));
+
+/** The call with the kind `wider`. Its arguments keep their meaning, layout and comments. */
+function widenedCall(
+  call: ast.Call,
+  own: AnyDescriptor,
+  wider: AnyDescriptor,
+): { readonly text: string; readonly isSafe: boolean } {
+  const ownNames = Object.keys(own.params);
+  const edits: Edit[] = [{ ...spanOfSpot({ node: call.callee }), text: wider.name }];
+  const values = new Map<string, string>();
+  let isSafe = sourceText(call.callee) === SGD_KINDS.plain && wider.name === SGD_KINDS.withMomentum;
+  for (const [index, argument] of call.args.entries()) {
+    const { name, value } = argument;
+    const param = name === undefined ? ownNames[index] : renamedParam(name, wider);
+    const keepsPosition = name === undefined && param === Object.keys(wider.params)[index];
+    const text = param ? `${param}: ${sourceText(value)}` : numberedArguments(argument, wider);
+    if (text && !keepsPosition) edits.push({ ...spanOfSpot({ node: argument }), text });
+    if (param) values.set(param, sourceText(value));
+    if (name !== undefined && param && !isSafeRename(argument, param, wider)) isSafe = false;
+  }
+  if (wider.name === SGD_KINDS.withMomentum && !values.has('momentum')) {
+    const { end } = spanOfSpot({ node: call.args[call.args.length - 1] });
+    edits.push({ start: end, end, text: ', momentum: 0' });
+    // In PyTorch and Optax, the second argument is the momentum, and `nesterov` needs one.
+    isSafe = false;
+  }
+  // Without momentum, PyTorch ignores the dampening.
+  if (Number(values.get('dampening') ?? 0) !== 0 && !(Number(values.get('momentum')) > 0)) isSafe = false;
+  const offset = spanOfSpot({ node: call }).start;
+  const shifted = edits.map(({ start, end, text }) => ({ start: start - offset, end: end - offset, text }));
+  return { text: applyEdits(call.$cstNode?.text ?? '', shifted), isSafe };
+}
+
+const onOneLine = (text: string): string =>
+  text.replace(LEXEME, (lexeme) => (lexeme.startsWith('"') ? lexeme : '')).replace(/\s+/g, ' ');
+
 export function unknownParameter(
   argument: ast.Argument,
   name: string,
@@ -72,7 +118,11 @@ export function unknownParameter(
   catalog: Catalog,
 ): SpottedIssue {
   const issueWith = (hint?: string, meant?: readonly string[]) =>
-    unknownName(`parameter of ${code(kind.name)} called`, name, Object.keys(kind.params), hint, meant);
+    withReviewedRenames(
+      unknownName(`parameter of ${code(kind.name)} called`, name, Object.keys(kind.params), hint, meant),
+      argument,
+      kind,
+    );
   const spot = { node: argument, property: 'name' };
   const closeness = (one: string): number => Number(isMisspelling(name, one));
   const meant = paramsCalled(name, kind).sort((a, b) => closeness(b) - closeness(a));
@@ -84,43 +134,31 @@ export function unknownParameter(
   // `rate: cosine(100)` means the schedule, although `rate` is a name of `lr`.
   if (byValue && !meant.some((one) => byValue.startsWith(`${one}:`)))
     return { ...issueWith(`write ${code(byValue)}`), fixes: [replaceLikelyBy(byValue)], spot: { node: argument } };
-  if (meant.length > 0) {
-    const issue = issueWith(undefined, meant);
-    // `calledElsewhere` also has related subjects.
-    const isSame = hasName([meant[0], ...knownNamesOf(kind.params[meant[0]])], name);
-    return { ...issue, ...(meant.length === 1 && { fixes: [replaceLikelyBy(meant[0], isSame)] }), spot };
-  }
+  if (meant.length > 0) return { ...issueWith(undefined, meant), spot };
   const numbered = numberedArguments(argument, kind);
   if (numbered)
     return { ...issueWith(`write ${code(numbered)}`), fixes: [replaceSafelyBy(numbered)], spot: { node: argument } };
   const call = argument.$container as ast.Call;
-  const written = (args: readonly ast.Argument[], to: AnyDescriptor): string => {
-    const texts = args.map((one) => {
-      if (one.name === undefined) return sourceText(one);
-      return numberedArguments(one, to) ?? `${paramsCalled(one.name, to)[0] ?? one.name}: ${sourceText(one.value)}`;
-    });
-    return `${to.name}(${texts.join(', ')})`;
-  };
   if (kind.category === 'optimizer' && WITHOUT_EFFECT.includes(name)) {
-    const rest = written(
-      call.args.filter((one) => !WITHOUT_EFFECT.includes(one.name ?? '')),
-      kind,
-    );
-    const fix = { ...replaceSafelyBy(rest), title: `Remove ${code(name)}` };
+    const rest = call.args.filter((one) => !WITHOUT_EFFECT.includes(one.name ?? '')).map(sourceText);
+    const losesComments = /\/[/*]/.test(call.$cstNode?.text ?? '');
+    const text = `${sourceText(call.callee)}(${rest.join(', ')})`;
+    const fix = { ...replaceLikelyBy(text, !losesComments), title: `Remove ${code(name)}` };
     return { ...issueWith('it does not change the result in PyTorch; remove it'), fixes: [fix], spot: { node: call } };
   }
-  if (kind.category === 'optimizer' && name === 'maximize')
-    return { ...issueWith('optimizers always minimize; negate the `loss` of the problem instead'), spot };
+  if (kind.category === 'optimizer' && name === 'maximize') return { ...issueWith(MAXIMIZE_ADVICE), spot };
   const implied = impliedHint(kind, name);
   const replacement = impliedReplacement(kind, name, sourceText(argument.value));
   if (replacement) return { ...issueWith(implied), fixes: [replaceLikelyBy(replacement)], spot: { node: argument } };
   if (implied) return { ...issueWith(implied), spot };
   const wider = widerKind(call, kind, catalog);
   if (wider) {
-    const text = written(call.args, wider);
+    const { text, isSafe } = widenedCall(call, kind, wider);
     const { message } = issueWith();
     return {
-      ...simpleError('name/unknown', message, `write ${code(text)}`, [replaceLikelyBy(text)]),
+      ...simpleError('name/unknown', message, `write ${code(onOneLine(text))}`, [
+        { ...replaceLikelyBy(text, isSafe), title: `Replace by ${code(onOneLine(text))}` },
+      ]),
       spot: { node: call },
     };
   }

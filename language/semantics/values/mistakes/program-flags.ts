@@ -6,6 +6,7 @@ import { code, replaceLikelyBy, simpleError } from '../../issues.ts';
 import { kindsNear } from '../../names/catalog-lookup.ts';
 import { impliedHint } from './kinds-called.ts';
 import { paramsCalled, whereElse } from './other-parameters.ts';
+import { meansParam } from './rename-argument.ts';
 
 const FLAG = /--([a-z][\w.-]*\w)(?:[ \t]*=[ \t]*|[ \t]+(?=\w))?((?<=[= \t])[\w.]+(?:(?<=\de)-\d+)?)?/g;
 
@@ -43,7 +44,7 @@ function argumentsFor(
   kind: AnyDescriptor,
   catalog: Catalog,
 ): string[] {
-  const [name] = paramsCalled(flag, kind);
+  const name = paramsCalled(flag, kind).find((one) => meansParam(flag, one, kind));
   const param = name === undefined ? undefined : kind.params[name];
   const isSame = param?.choices ? Object.hasOwn(param.choices, value ?? '') : value !== undefined;
   if (param && isSame) return [`${name}: ${param.kind === 'boolean' ? value?.toLowerCase() : value}`];

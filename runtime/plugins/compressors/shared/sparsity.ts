@@ -14,7 +14,7 @@ export const OPTIONAL_SHARE_PARAM = {
   optional: true,
   isAdded: true,
   isUsual: true,
-  calledElsewhere: ['ratio', 'density', 'fraction'],
+  synonyms: ['ratio', 'density', 'fraction'],
 } as const satisfies Param;
 
 export const COUNT_PARAM = {
@@ -24,7 +24,7 @@ export const COUNT_PARAM = {
   optional: true,
   isAdded: true,
   suggestions: ['1', '32'],
-  calledElsewhere: ['k'],
+  synonyms: ['k'],
 } as const satisfies Param;
 
 export function checkSparsity(name: string, { share, count }: Sparsity): readonly Finding[] {

@@ -45,7 +45,7 @@ export const PARAMS = {
       '--training.seq_len (torchtitan)',
       'max_seq_length (Hugging Face)',
     ],
-    calledElsewhere: ['contextlength', 'maxseqlen', 'maxlength', 'blocksize'],
+    synonyms: ['contextlength', 'maxseqlen', 'maxlength', 'blocksize'],
     kind: 'count',
     doc: 'Sequence length in tokens, which is also the number of learned positions.',
     default: 1024,
@@ -184,6 +184,7 @@ export const PARAMS = {
   },
   fullLayers: {
     knownAs: ['layer_types (Hugging Face)', '--window-attn-skip-freq (Megatron-LM)'],
+    calledElsewhere: ['layer_types', 'window_attn_skip_freq'],
     kind: 'count',
     optional: true,
     isAdded: true,

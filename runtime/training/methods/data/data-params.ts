@@ -31,7 +31,8 @@ export const SAMPLING_PARAMS = {
     doc: 'How samples are distributed over the workers.',
     default: 'shared',
     choices: SPLITS,
-    calledElsewhere: ['iid', 'noniid', 'heterogeneity', 'partition', 'partitioner'],
+    synonyms: ['partition', 'partitioner'],
+    calledElsewhere: ['iid', 'noniid', 'heterogeneity'],
   },
 } as const satisfies Params;
 
@@ -43,7 +44,7 @@ export const MIXTURE_PARAMS = {
     doc: 'For the random splits: the concentration of their Dirichlet distribution. With 100, workers have nearly the same data; with 0.1, `dirichlet` and `byClass` give each worker mostly one class, and `unequal` gives most samples to a few workers.',
     default: 1,
     suggestions: ['0.1', '1', '10'],
-    calledElsewhere: ['alpha', 'dirichlet alpha'],
+    synonyms: ['alpha'],
   },
 } as const satisfies Params;
 

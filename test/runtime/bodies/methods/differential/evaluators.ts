@@ -55,7 +55,7 @@ export async function specsOf(experiments: readonly string[]): Promise<readonly 
   });
 }
 
-function partsOf(spec: TrainSpec): TrainingParts {
+export function partsOf(spec: TrainSpec): TrainingParts {
   const prepared = prepareTraining(builtinCatalog, spec);
   return prepared.ok ? prepared.value.parts : assert.fail(JSON.stringify(prepared));
 }
