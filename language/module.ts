@@ -39,7 +39,7 @@ import { SynclineRenameProvider } from './editor/rename/rename.ts';
 import { createRenameTrial } from './editor/rename/rename-trial.ts';
 import { SynclineSemanticTokenProvider } from './editor/semantic-tokens.ts';
 import { SynclineSignatureHelpProvider } from './editor/signature-help.ts';
-import { createFixTrial, createTrialAnalyzer } from './fixes/editor-trial.ts';
+import { createFixAll, createFixTrial, createTrialAnalyzer } from './fixes/editor-trial.ts';
 import { SynclineGeneratedModule, SynclineGeneratedSharedModule } from './generated/module.ts';
 import { GuardedLock } from './guarded-lock.ts';
 import { SynclineLanguageServer } from './language-server.ts';
@@ -71,8 +71,11 @@ export function createSynclineServices(
   const client = clientAbilities(shared);
   const createTrialServices = () => createSynclineServices(filesOf(shared), catalogs, {}, inBackground);
   const analyzeTrial = createTrialAnalyzer(shared, createTrialServices, catalogs);
-  const testWriter = createTestWriter(analyzeTrial, createSourceFormatter(shared), catalogs);
-  const codeActions = () => new SynclineCodeActionProvider(catalogs, client, createFixTrial(analyzeTrial), testWriter);
+  const format = createSourceFormatter(shared);
+  const testWriter = createTestWriter(analyzeTrial, format, catalogs);
+  const fixAll = createFixAll(analyzeTrial, format);
+  const codeActions = () =>
+    new SynclineCodeActionProvider(catalogs, client, createFixTrial(analyzeTrial), fixAll, testWriter);
   const syncline: LangiumServices = inject(
     createDefaultModule({ shared }),
     SynclineGeneratedModule,

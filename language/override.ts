@@ -39,6 +39,9 @@ export interface Setting {
 /** A setting that does not fit the file; the message is shown to the user. */
 export class SettingError extends Error {}
 
+/** A setting whose name the file does not declare. */
+export class UnknownSettingError extends SettingError {}
+
 export interface Origin {
   /** Position in the original text; for a replaced value, the position of the old value. */
   readonly place: Place;
@@ -117,7 +120,8 @@ function editsFor(setting: Setting, model: ast.Model, experiment: string | undef
   if (constants.length + axes.length === 0) {
     const known = [...lets, ...varied.flatMap((line) => line.axes)].map((named) => named.name);
     const isColumn = lines.some((line) => ast.isLetDeclaration(line) && line.name === name);
-    throw new SettingError(isColumn ? `\`${name}\` is a column of results and cannot be set` : unknown(name, known));
+    if (isColumn) throw new SettingError(`\`${name}\` is a column of results and cannot be set`);
+    throw new UnknownSettingError(unknown(name, known));
   }
   const together = axes.find((line) => line.axes.length > 1);
   if (together) {

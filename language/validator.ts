@@ -28,6 +28,7 @@ import { DIAGNOSTIC_CODES } from './docs/diagnostics/list.ts';
 import { elaborated } from './document-analysis.ts';
 import type { AskClient } from './editor/client-abilities.ts';
 import { pageUri } from './editor/navigation/reference-pages.ts';
+import { withAmbiguousFixes } from './fixes/ambiguous-statements.ts';
 import { isExperiment, type Model } from './generated/ast.ts';
 import type { LogFault, MaybeEditor } from './guarded-lock.ts';
 import { isDeleted } from './incremental/workspace.ts';
@@ -180,7 +181,8 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
     if (isDeleted(document)) return [];
     const catalog = this.catalogs(document);
     const all = await this.withSyntaxErrors(document, await super.validateDocument(...args), token);
-    const found = this.withPastedCalls(document, withPendingAsInformation(all, catalog));
+    const guarded = withAmbiguousFixes(all, document.textDocument);
+    const found = this.withPastedCalls(document, withPendingAsInformation(guarded, catalog));
     const text = document.textDocument.getText();
     const lexical = [...divisionComments(text), ...lostTexCommands(text)].map(({ issue, start, end }) =>
       this.diagnosticOf(issue, rangeOfOffsets(document, start, end)),

@@ -6,11 +6,14 @@ import {
   OperationCancelled,
   URI,
 } from 'langium';
-import type { Diagnostic } from 'vscode-languageserver';
+import type { Diagnostic, TextEdit } from 'vscode-languageserver';
 import { type Analyze, type AnalyzingServices, analyzerOf } from '../analyze.ts';
 import type { Catalogs } from '../catalogs.ts';
+import type { FormatSource } from '../editor/formatting/format-source.ts';
 import * as ast from '../generated/ast.ts';
-import { type IssuesOf, type TriedFix, workingFixes } from './working-fixes.ts';
+import { applySafeFixes } from './apply-safe-fixes.ts';
+import { lineEdits } from './changed-lines.ts';
+import { documentOf, type IssuesOf, type TriedFix, workingFixes } from './working-fixes.ts';
 
 export type TryFixes = <F extends TriedFix>(
   document: LangiumDocument,
@@ -52,14 +55,37 @@ export function createFixTrial(analyze: Analyze): TryFixes {
       if (token?.isCancellationRequested) throw OperationCancelled;
       const found = tried.get(text) ?? analyze(text, document.uri.toString()).then(({ issues }) => issues);
       tried.set(text, found);
-      // The next build waits for this request, so a key that cancels it must not wait for the trial.
-      return new Promise((resolve, reject) => {
-        token?.onCancellationRequested(() => reject(OperationCancelled));
-        found.then(resolve, reject);
-      });
+      return unlessCancelled(found, token);
     };
     return workingFixes(textToTry(document, fixes), { code: String(code), range }, fixes, issuesOf);
   };
+}
+
+/** The edits of all safe fixes. */
+export type FixAll = (document: LangiumDocument, token: Cancellation.CancellationToken) => Promise<TextEdit[]>;
+
+export function createFixAll(analyze: Analyze, format: FormatSource): FixAll {
+  return async ({ textDocument, uri }, token) => {
+    // The open document can change while the fixes are tried.
+    const original = documentOf(textDocument.getText());
+    const issuesOf: IssuesOf = async (text) => {
+      if (token.isCancellationRequested) throw OperationCancelled;
+      return (await unlessCancelled(analyze(text, uri.toString()), token)).issues;
+    };
+    const fixed = await applySafeFixes(original.getText(), issuesOf, format);
+    return lineEdits(original.getText(), fixed.text).map(({ start, end, text }) => ({
+      range: { start: original.positionAt(start), end: original.positionAt(end) },
+      newText: text,
+    }));
+  };
+}
+
+/** The next build waits for the request, so a key that cancels it must not wait for the trial. */
+function unlessCancelled<T>(trial: Promise<T>, token: Cancellation.CancellationToken | undefined): Promise<T> {
+  return new Promise((resolve, reject) => {
+    token?.onCancellationRequested(() => reject(OperationCancelled));
+    trial.then(resolve, reject);
+  });
 }
 
 /** Changes within one experiment cannot affect the others, which are replaced by blanks. */

@@ -7,7 +7,7 @@ import type { Place } from '../../runtime/api/plan.ts';
 import type { PlacedIssue } from '../analyze.ts';
 import { isTypoOf } from '../semantics/names/nearest.ts';
 
-export interface TriedFix extends Pick<Fix, 'isCertain' | 'isLikely'> {
+export interface TriedFix extends Pick<Fix, 'isCertain' | 'isAmbiguous' | 'isLikely'> {
   readonly edits: readonly TextEdit[];
   /** Whether it moves text that could not be checked at its old place. */
   readonly movesText?: boolean;
@@ -28,7 +28,7 @@ const OF_WRONG_TEXT = /^(syntax|name\/|type\/mismatch)/;
 
 /**
  * The fixes after which the issue is gone and the text has no new error. An error can hide others, as `tours(8, 8)`
- * hides that a bandwidth is missing; only a fix that is certain or likely may bring those to light.
+ * hides that a bandwidth is missing; only a fix that is safe or likely may bring those to light.
  */
 export async function workingFixes<F extends TriedFix>(
   text: string,
@@ -60,13 +60,14 @@ export async function workingFixes<F extends TriedFix>(
       );
       return same < 0 || left.splice(same, 1).length === 0;
     });
+    const isExact = fix.isCertain || fix.isAmbiguous;
     const isCaused = ({ code, start, hasLikelyFix }: Located): boolean =>
       code.endsWith('/duplicate') ||
-      (code === 'syntax' && !hasLikelyFix && !fix.isCertain) ||
-      // A certain fix can copy text that has a second mistake, as in `x -= g ** 2`.
+      (code === 'syntax' && !hasLikelyFix && !isExact) ||
+      // An exact fix can copy text that has a second mistake, as in `g ** 2 if c else g`.
       (isWritten(start) &&
         !(fix.movesText && hasLikelyFix) &&
-        !(fix.isCertain && hasLikelyFix && start > target) &&
+        !(isExact && hasLikelyFix && start > target) &&
         (code === issue.code || OF_WRONG_TEXT.test(code)));
     const isTypo = issue.code === 'name/unknown' && isSureTypoOf(document.getText(issue.range), fix.edits[0].newText);
     const isSure =
@@ -85,7 +86,7 @@ export async function workingFixes<F extends TriedFix>(
 const isSureTypoOf = (name: string, candidate: string): boolean =>
   candidate.length > 1 && 2 * name.length >= candidate.length && isTypoOf(name, candidate);
 
-const documentOf = (text: string): TextDocument => TextDocument.create('', 'syncline', 0, text);
+export const documentOf = (text: string): TextDocument => TextDocument.create('', 'syncline', 0, text);
 
 export const rangeOf = ({ startLine, startCharacter, endLine, endCharacter }: Place): Range => ({
   start: { line: startLine, character: startCharacter },

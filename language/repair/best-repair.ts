@@ -67,13 +67,11 @@ export function* bestRepair(
   }
   const { error } = best;
   const { cost } = best.change;
-  const rivals = candidates.filter((one) => one.error !== error && one.change.cost < cost + 1);
+  const rivals = candidates.filter((one) => one.error !== error && one.change.cost === cost);
   const [fix] = error.issue.fixes ?? [];
-  const others = rivals.filter(
-    (one) => one.error.start === error.start && one.error.end === error.end && one.change.cost === cost,
-  );
+  const others = rivals.filter((one) => one.error.start === error.start && one.error.end === error.end);
   const fixes = [
-    { ...fix, ...(cost === TYPO_COST && rivals.length === 0 && { isCertain: true }) },
+    fix,
     ...others
       .slice(0, 2)
       .flatMap((one) => one.error.issue.fixes ?? [])

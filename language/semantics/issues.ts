@@ -9,7 +9,7 @@ import { baseUnitOf } from '../../runtime/base/units/dimension.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
 import { UNITS } from '../../runtime/base/units/unit-table.ts';
 import { unseenIn } from '../syntax/invisible.ts';
-import { isCertainTypoOf, nearest, sameNames } from './names/nearest.ts';
+import { isCloseTypoOf, nearest, sameNames } from './names/nearest.ts';
 import { describeType, type Type } from './types.ts';
 
 /**
@@ -27,16 +27,13 @@ export function unknownName(
   const isMeant = meant.length > 0 && sameNames(name, all).length === 0;
   const others = all.filter((candidate) => candidate !== name);
   const near = missing !== undefined ? [] : isMeant ? meant : nearest(name, others);
-  const certain = near.filter((one) => isCertainTypoOf(name, one));
   return {
     code: 'name/unknown',
     severity: 'error',
     message: `there is no ${what} \`${name}\``,
     hint: missing ?? hintFor(near, all),
     fixes: near.map((one) =>
-      certain.includes(one) || (isMeant && near.length === 1)
-        ? replaceLikelyBy(one, certain.length === 1)
-        : replaceBy(one),
+      isCloseTypoOf(name, one) || (isMeant && near.length === 1) ? replaceLikelyBy(one) : replaceBy(one),
     ),
   };
 }
@@ -139,10 +136,10 @@ export function warning(code: string, message: string, hint?: string): Issue {
 
 export const replaceBy = (text: string): Fix => ({ title: `Replace by \`${text}\``, replacement: text });
 
-/** A replacement that is certainly right; editors may apply it without asking. */
+/** A safe fix: the text has one reading, and the replacement provably computes it. */
 export const replaceSafelyBy = (text: string): Fix => ({ ...replaceBy(text), isCertain: true });
 
-/** A replacement that is probably meant. Editors apply it without asking only if `isCertain`. */
+/** A suggestion that is probably meant, or a safe fix if `isCertain`. */
 export const replaceLikelyBy = (text: string, isCertain = false): Fix =>
   isCertain ? replaceSafelyBy(text) : { ...replaceBy(text), isLikely: true };
 

@@ -93,7 +93,7 @@ const offsetOf = (node: AstNode): number => node.$cstNode?.offset ?? 0;
 
 /**
  * A key that is equal for all uses of an undeclared name, and for all items of a list with the same wrong type. A name
- * with a certain fix is reported everywhere, so that **Fix all** corrects every use.
+ * with a safe replacement is reported everywhere, so that **Fix All** corrects every use.
  */
 function mistakeOf(issue: SpottedIssue): string | SpottedIssue {
   const {
@@ -103,7 +103,7 @@ function mistakeOf(issue: SpottedIssue): string | SpottedIssue {
     fixes = [],
   } = issue;
   const isName = ast.isNameReference(node) || ast.isAxisArgument(node);
-  if (code === 'name/unknown' && isName && !fixes[0]?.isCertain) return referredName(node);
+  if (code === 'name/unknown' && isName && (isAssigned(node) || !fixes[0]?.isCertain)) return referredName(node);
   const list = node.$container;
   return code.endsWith('/mismatch') && fixes.length === 0 && ast.isList(list) ? `${offsetOf(list)} ${message}` : issue;
 }

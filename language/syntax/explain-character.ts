@@ -5,6 +5,9 @@
 import type { Fix } from '../../runtime/api/issue.ts';
 import { code, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
 import { ANY_INVISIBLE, codePoint, namesOfInvisible } from './invisible.ts';
+import { nextCode } from './lexemes.ts';
+import { beginsWithOperand } from './loose-statements.ts';
+import { hidesCode } from './python-habits.ts';
 import type { SyntaxIssue } from './syntax-spot.ts';
 
 interface Habit {
@@ -12,30 +15,42 @@ interface Habit {
   readonly replacement?: string;
   /** Whether the sign has another meaning or precedence in some languages. */
   readonly isAmbiguous?: boolean;
+  /** Whether the sign has one reading between these parts of its line; always if absent. */
+  readonly isSafeAt?: (before: string, after: string) => boolean;
 }
 
 const HABITS: Readonly<Record<string, Habit>> = {
   '~': { hint: 'an equation has a tolerance: `a == b within 1%`' },
   '≈': { hint: 'an equation has a tolerance: `a == b within 1%`' },
-  '±': { hint: 'write `within`', replacement: 'within' },
+  '±': { isAmbiguous: true, hint: 'write `within`', replacement: 'within' },
   '?': { hint: 'a choice is written `if a > b then a else b`' },
   '&&': { hint: 'write `and`', replacement: 'and' },
   '&': { isAmbiguous: true, hint: 'write `and`', replacement: 'and' },
   '||': { hint: 'write `or`', replacement: 'or' },
   '|': { isAmbiguous: true, hint: 'write `or`', replacement: 'or' },
-  '!': { isAmbiguous: true, hint: 'write `not`', replacement: 'not ' },
+  '!': { isAmbiguous: true, hint: 'write `not`', replacement: 'not' },
   ';': { hint: 'items are separated by commas, and lines need no separator' },
-  '#': { hint: 'a comment begins with `//`', replacement: '//' },
-  '…': { hint: 'a range is written with two dots: `1 .. 8`', replacement: '..' },
+  '#': {
+    hint: 'a comment begins with `//`',
+    replacement: '//',
+    isSafeAt: (before, after) => before.trim() === '' || !hidesCode(after),
+  },
+  '…': { isAmbiguous: true, hint: 'a range is written with two dots: `1 .. 8`', replacement: '..' },
   '→': { hint: 'write `->`', replacement: '->' },
   '↔': { hint: 'write `<->`', replacement: '<->' },
-  '·': { hint: 'write `*`', replacement: '*' },
-  '%': { hint: 'the remainder of a division is written `a mod b`', replacement: 'mod' },
+  '·': { isAmbiguous: true, hint: 'write `*`', replacement: '*' },
+  // In LaTeX and MATLAB, it begins a comment.
+  '%': {
+    hint: 'the remainder of a division is written `a mod b`',
+    replacement: 'mod',
+    isSafeAt: (before, after) => /[\w)\]] ?$/.test(before) && beginsWithOperand(after),
+  },
   '"': { hint: 'close the text with a second `"` on the same line' },
   '≤': { hint: 'write `<=`', replacement: '<=' },
   '≥': { hint: 'write `>=`', replacement: '>=' },
   '≠': { hint: 'write `!=`', replacement: '!=' },
-  '×': { hint: 'write `*`', replacement: '*' },
+  // `torus(8 × 8)` has two dimensions.
+  '×': { hint: 'write `*`', replacement: '*', isSafeAt: (before) => !/[([][^)\]]*$/.test(before) },
   '÷': { hint: 'write `/`', replacement: '/' },
   '−': { hint: 'write `-`', replacement: '-' },
 };
@@ -53,20 +68,25 @@ export function explainCharacter(text: string, offset: number, length: number): 
   if (special) return special;
   const key = HABITS[found] ? found : found.charAt(0);
   const habit = HABITS[key] ?? pointHabit(text, offset);
-  const fixes: Fix[] = habit?.replacement
-    ? [
-        {
-          ...(habit.isAmbiguous ? replaceLikelyBy : replaceSafelyBy)(habit.replacement.trim()),
-          replacement: habit.replacement,
-        },
-      ]
-    : [];
+  const fixes = habit ? fixesOf(habit, text, offset, offset + key.length) : [];
   if (found.startsWith('"'))
     return simpleError('syntax', 'this text has no closing quotation mark', habit?.hint, fixes);
   if (key === ';') fixes.push(withoutSemicolon(text, offset));
   const issue = simpleError('syntax', `${code(found)} is not valid here`, habit?.hint ?? letterHint(found), fixes);
   // A run of wrong characters is one issue; the fix replaces the first.
   return HABITS[key] && key.length < found.length ? { ...issue, length: key.length } : issue;
+}
+
+function fixesOf({ replacement, isAmbiguous, isSafeAt }: Habit, text: string, start: number, end: number): Fix[] {
+  if (replacement === undefined) return [];
+  const before = text.slice(text.lastIndexOf('\n', start) + 1, start);
+  const after = /^.*/.exec(text.slice(end))?.[0] ?? '';
+  const fix = replaceLikelyBy(replacement, !isAmbiguous && (isSafeAt?.(before, after) ?? true));
+  if (!/^\w/.test(replacement)) return [fix];
+  // A word must not join its operands, as in `r%n`.
+  const left = /[^\s([]$/.test(before) ? ' ' : '';
+  const right = /^\S/.test(after) ? ' ' : '';
+  return [{ ...fix, replacement: left + replacement + right }];
 }
 
 /** `a ~= b within 1%`. Without the tolerance, `~=` could be the inequality of MATLAB. */
@@ -83,7 +103,10 @@ function approximately(text: string, offset: number): SyntaxIssue | undefined {
 function withoutSemicolon(text: string, offset: number): Fix {
   const line = text.slice(text.lastIndexOf('\n', offset) + 1, offset);
   const isItem = (line.match(/[([]/g)?.length ?? 0) > (line.match(/[)\]]/g)?.length ?? 0);
-  return isItem ? replaceLikelyBy(',') : { title: 'Remove it', replacement: '', isCertain: true };
+  if (isItem) return replaceLikelyBy(',');
+  const fix = { title: 'Remove it', replacement: /^\S;\w/.test(text.slice(offset - 1, offset + 2)) ? ' ' : '' };
+  // A sign after it would continue the statement.
+  return /^(?:[A-Za-z_};]|$)/.test(nextCode(text, offset + 1)) ? { ...fix, isCertain: true } : fix;
 }
 
 function invisible(found: string): SyntaxIssue | undefined {
@@ -163,7 +186,11 @@ function quotes(text: string, offset: number): SyntaxIssue | undefined {
     return open === '"' ? undefined : simpleError('syntax', what, hint, /["'`’‘‚]/.test(open) ? [] : [replaceBy('"')]);
   }
   const inner = rest.slice(0, end).replace(/(?<!\\)"/g, '\\"');
-  return { ...simpleError('syntax', what, hint, [replaceSafelyBy(`"${inner}"`)]), length: end + 2 };
+  // Primes as in `a' * b'`, apostrophes, triple quotes and Markdown's backticks do not delimit a text.
+  const neighbours = text.charAt(offset - 1) + rest.charAt(end + 1);
+  const isSafe =
+    open !== '`' && !/[\w']/.test(neighbours) && !/[)\]]/.test(text.charAt(offset - 1)) && !inner.endsWith('\\');
+  return { ...simpleError('syntax', what, hint, [replaceLikelyBy(`"${inner}"`, isSafe)]), length: end + 2 };
 }
 
 /** A dash or hyphen that is not ASCII: a minus, or a range. */
@@ -183,9 +210,11 @@ function wide(text: string, offset: number): SyntaxIssue | undefined {
   const run = /^[\uff01-\uff5e](?:[^\r\n]*[\uff01-\uff5e])?/.exec(text.slice(offset))?.[0];
   if (!run) return undefined;
   const plain = run.replace(/[\uff01-\uff5e]/g, (sign) => sign.normalize('NFKC'));
+  // The replacement also changes the texts and comments between the characters.
+  const isSafe = !/["“#]|\/[/*]/.test(plain);
   const first = run.charAt(0);
   const hint = `write ${code(first.normalize('NFKC'))}`;
-  const issue = simpleError('syntax', `${code(first)} is not valid here`, hint, [replaceSafelyBy(plain)]);
+  const issue = simpleError('syntax', `${code(first)} is not valid here`, hint, [replaceLikelyBy(plain, isSafe)]);
   return { ...issue, length: run.length };
 }
 

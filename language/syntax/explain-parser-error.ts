@@ -23,7 +23,6 @@ import {
 import { misspeltUnitAt } from './misspelt-unit.ts';
 import {
   assignmentWithoutLet,
-  doubleStar,
   flagsOfProgram,
   lineOfYaml,
   loopOfPython,
@@ -36,7 +35,6 @@ import {
   aliasWithParameters,
   bodyWordInOtherWords,
   bracketsPerDimension,
-  choiceAfterValue,
   collectiveAsFunction,
   collectiveWithHyphens,
   curlyList,
@@ -56,13 +54,13 @@ import {
   switchForSwitched,
   tupleOfOne,
 } from './other-words.ts';
+import { pythonExpression } from './python-expressions.ts';
 import {
   appendMethod,
   continueStatement,
   elif,
   floorDivision,
   generator,
-  membership,
   reversingSlice,
   slice,
   unpacking,
@@ -144,7 +142,6 @@ const HABITS: readonly Habit[] = [
   shift,
   slice,
   reversingSlice,
-  membership,
   generator,
   continueStatement,
   appendMethod,
@@ -153,6 +150,7 @@ const HABITS: readonly Habit[] = [
   unsupportedRun,
   floorDivision,
   elif,
+  pythonExpression,
   variedSeed,
   flagsOfProgram,
   nameWithDashes,
@@ -179,7 +177,6 @@ const HABITS: readonly Habit[] = [
   equalsForColon,
   colonForEquals,
   assignmentForComparison,
-  doubleStar,
   commaOutside,
   chainedComparison,
   squareBrackets,
@@ -194,7 +191,6 @@ const HABITS: readonly Habit[] = [
   pointsOfLine,
   bodyWordInOtherWords,
   loopInBrackets,
-  choiceAfterValue,
   orderOfOperation,
   rangeInWords,
   statementOutside,
@@ -305,7 +301,7 @@ function dimensionsWithX({ found, previous, text }: SyntaxSpot): SyntaxIssue | u
     .map((side) => side.trim());
   const hint = `write \`${[previous?.image, ...sides].join(', ')}\``;
   const issue = simpleError('syntax', `dimensions are separated by commas, found \`${rest}\``, hint, [
-    replaceSafelyBy(`, ${sides.join(', ')}`),
+    replaceLikelyBy(`, ${sides.join(', ')}`),
   ]);
   return { ...issue, length: rest.length };
 }
@@ -316,7 +312,7 @@ function equalsForColon({ found, wanted, previous, text }: SyntaxSpot): SyntaxIs
   return expecting(
     ':',
     simpleError('syntax', 'expected `:` between a name and its value, found `=`', `write \`${name}: …\``, [
-      replaceSafelyBy(':'),
+      replaceLikelyBy(':'),
     ]),
   );
 }
@@ -343,12 +339,15 @@ function colonForEquals({ found, message, rule, wanted, text }: SyntaxSpot): Syn
     return { ...issue, length: type.length };
   }
   if (!found || wanted !== '=' || !/^(:|==|in|is)$/.test(found.image)) return undefined;
-  return expecting('=', simpleError('syntax', message, 'write `=`', [replaceSafelyBy('=')]));
+  return expecting('=', simpleError('syntax', message, 'write `=`', [replaceLikelyBy('=')]));
 }
 
 function assignmentForComparison({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
   if (found?.image !== '=' || !/^\s*expect\b/.test(lineBefore(text, found))) return undefined;
-  return simpleError('syntax', 'expected a comparison, found `=`', 'equality is written `==`', [replaceSafelyBy('==')]);
+  // `=>`, `=<` and `===` are other mistakes.
+  const isAlone = !/[<>=!]\s*$/.test(lineBefore(text, found)) && !/^\s*[<>=!]/.test(text.slice(found.startOffset + 1));
+  const fixes = [replaceLikelyBy('==', isAlone)];
+  return simpleError('syntax', 'expected a comparison, found `=`', 'equality is written `==`', fixes);
 }
 
 /** A comma outside of a list. */

@@ -1,6 +1,7 @@
 /** Recognizers of forms that are valid in another place of the language. */
 import { code, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
 import { depthChange, itemsAt } from './brackets.ts';
+import { nextCode } from './lexemes.ts';
 import type { SyntaxIssue, SyntaxSpot } from './syntax-spot.ts';
 import { lineBefore } from './token.ts';
 
@@ -79,7 +80,9 @@ export function bracesAsValue({ found, previous, wanted, text }: SyntaxSpot): Sy
   if (/^[ \t]*(?:[-+*^@<>=!]|\/[^/*]|(?:mod|div|xor|and|or)\b)/.test(text.slice(branches.end))) {
     return { ...simpleError('syntax', message, 'write `(if condition then a else b)`'), span };
   }
-  const fix = { title: 'Write `then` and `else`', replacement: meant, isLikely: true };
+  const isContinued = /^(?:[-+*/^@<>=!([.]|(?:mod|div|xor|and|or)\b)/.test(nextCode(text, branches.end));
+  const applicability = isContinued ? { isLikely: true } : { isCertain: true };
+  const fix = { title: 'Write `then` and `else`', replacement: meant, ...applicability };
   return { ...simpleError('syntax', message, 'write `if condition then a else b`', [fix]), span };
 }
 

@@ -17,15 +17,6 @@ export function unsupportedUpdate({ found, rule, text }: SyntaxSpot): SyntaxIssu
   return { ...simpleError('syntax', `there is no ${code(operator)}`, hint), length: operator.length };
 }
 
-/** `g ** 2` */
-export function doubleStar({ found, previous }: SyntaxSpot): SyntaxIssue | undefined {
-  if (found?.image !== '*' || previous?.image !== '*') return undefined;
-  const issue = simpleError('syntax', 'there is no operator `**`', 'a power is written `2 ^ 3`', [
-    replaceSafelyBy('^'),
-  ]);
-  return { ...issue, span: [previous.startOffset, found.startOffset + 1] };
-}
-
 /** `lr = 0.1` outside of bodies. */
 export function assignmentWithoutLet({ found, wanted, text, catalog }: SyntaxSpot): SyntaxIssue | undefined {
   if (found?.tokenType.name !== 'ID' || (wanted !== 'declaration' && wanted !== 'statement')) return undefined;
@@ -36,9 +27,9 @@ export function assignmentWithoutLet({ found, wanted, text, catalog }: SyntaxSpo
   const isSweep = wanted === 'statement' && (first === '[' || lineAround(text, found).line.includes('..'));
   const words = ofKind.length > 0 ? ofKind : [isSweep ? sweepWord(text, found.startOffset) : 'let'];
   const message = `a declaration begins with a keyword, found ${code(`${name} =`)}`;
-  const fixes = words.map((word) =>
-    (words.length === 1 && !isSweep ? replaceSafelyBy : replaceLikelyBy)(`${word} ${name}`),
-  );
+  // In an experiment, `steps = 100` may be meant as a setting. An indented line may belong to a block.
+  const isSafe = words.length === 1 && wanted === 'declaration' && lineBefore(text, found) === '';
+  const fixes = words.map((word) => replaceLikelyBy(`${word} ${name}`, isSafe));
   return simpleError('syntax', message, `write ${orList(words.map((word) => `${word} ${name} = …`))}`, fixes);
 }
 
@@ -64,7 +55,7 @@ export function loopOfPython({ found, wanted, text }: SyntaxSpot): SyntaxIssue |
   const vary = `vary ${name} = ${to ? `${from} ..< ${to}` : values.replace(/^\((.*)\)$/, '[$1]')}`;
   const isInside = wanted !== 'declaration';
   const hint = `write ${code(vary)}${isInside ? '' : ' inside the experiment'}, which runs it once for each value`;
-  const fixes = isInside && end !== '{' ? [replaceSafelyBy(vary)] : [];
+  const fixes = isInside && end !== '{' ? [replaceLikelyBy(vary)] : [];
   return { ...simpleError('syntax', 'an experiment has no `for` loop', hint, fixes), span };
 }
 

@@ -25,11 +25,11 @@ export function stepsInOtherWords({ found, previous, text }: SyntaxSpot): Syntax
   if (!found || !isNumber(previous) || !/\b(for|within)\s+[\d_]+\s+$/.test(lineBefore(text, found))) return undefined;
   const message = `a run is counted in steps, found ${code(found.image)}`;
   if (/^(iterations?|iters?|updates?)$/i.test(found.image))
-    return simpleError('syntax', message, 'write `steps`', [replaceSafelyBy('steps')]);
+    return simpleError('syntax', message, 'write `steps`', [replaceLikelyBy('steps', /^iter/i.test(found.image))]);
   const meant = /^(?:epochs?|pass(?:es)?)$/i.test(found.image) ? 'epochs' : /^rounds?$/i.test(found.image) && 'rounds';
   if (!meant) return undefined;
   return simpleError('syntax', `expected ${code(meant)}, found ${code(found.image)}`, `write ${code(meant)}`, [
-    replaceSafelyBy(meant),
+    replaceLikelyBy(meant, !/^pass/i.test(found.image)),
   ]);
 }
 
@@ -109,9 +109,17 @@ export function switchForSwitched({ found, text }: SyntaxSpot): SyntaxIssue | un
 /** `7 % 2` is read as seven per cent. */
 export function remainder({ found, previous }: SyntaxSpot): SyntaxIssue | undefined {
   const dividend = /^([\d_.]+)\s*%$/.exec(previous?.image ?? '')?.[1];
-  if (dividend === undefined || !found || !(isNumber(found) || found.image === '(')) return undefined;
+  if (dividend === undefined || !found || !previous || previous.endLine !== found.startLine) return undefined;
+  if (!isNumber(found) && found.image !== '(' && found.tokenType.name !== 'ID') return undefined;
   const hint = `the remainder of a division is written ${code(`${dividend} mod ${found.image}`)}`;
-  return simpleError('syntax', `expected the end of the value, found ${code(found.image)}`, hint);
+  const fix = { ...replaceLikelyBy('mod'), replacement: `${dividend} mod ` };
+  const issue = simpleError('syntax', `expected the end of the value, found ${code(found.image)}`, hint, [fix]);
+  // A word can also be a misspelt keyword, as in `90% withn 100 steps`.
+  return {
+    ...issue,
+    span: [previous.startOffset, found.startOffset],
+    isGuess: !/\s%$/.test(previous.image) && !isNumber(found),
+  };
 }
 
 /** Words that start a line of a body elsewhere, with the one that Syncline uses. */
@@ -196,7 +204,7 @@ export function runsInOtherWords({ found, text }: SyntaxSpot): SyntaxIssue | und
   if (!found || !/^(?:trials?|samples|evaluations|iterations|tries)$/.test(found.image)) return undefined;
   if (!/\b(?:minimize|maximize)\b.*\bwithin\s+\S+\s+$/.test(lineBefore(text, found))) return undefined;
   const message = `the budget of a search is counted in runs, found ${code(found.image)}`;
-  return simpleError('syntax', message, 'write `runs`', [replaceSafelyBy('runs')]);
+  return simpleError('syntax', message, 'write `runs`', [replaceLikelyBy('runs')]);
 }
 
 /** `link a - b`, `link a -- b` */
@@ -230,24 +238,6 @@ export function loopInBrackets({ found, previous, rule, text }: SyntaxSpot): Syn
     return undefined;
   const hint = `write ${code(`for ${previous?.image ?? 'r'} in … {`)}`;
   return simpleError('syntax', 'write the variable and range of a loop without brackets', hint);
-}
-
-/** `let a = 1 if c else 2` */
-export function choiceAfterValue({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
-  if (!found || !/^(if|else)$/.test(found.image)) return undefined;
-  const start = text.lastIndexOf('\n', found.startOffset - 1) + 1;
-  const line = /^.*/.exec(text.slice(start))?.[0] ?? '';
-  const [, before, condition, otherwise] =
-    /^(.*?)\s+if\s+(.+?)\s+else\s+([^,)}]+?)\s*(?:[,)}]|\/\/|$)/.exec(line) ?? [];
-  if (before === undefined || /\bthen\b|[{}]/.test(condition) || /(?:[=(,:]|\belse|^)$/.test(before.trim()))
-    return undefined;
-  // The value begins behind the last sign before it that is outside of brackets.
-  const value = /(?:^|[=,:(])\s*((?:[^=,:()]|\([^()]*\))+)$/.exec(before)?.[1];
-  const meant = `if ${condition} then ${value ?? 'a'} else ${otherwise}`;
-  const issue = simpleError('syntax', `the condition comes first, found ${code(found.image)}`, `write ${code(meant)}`);
-  if (value === undefined || /[([]/.test(otherwise)) return issue;
-  const end = line.indexOf(otherwise, line.indexOf(' else', before.length) + 5) + otherwise.length;
-  return { ...issue, fixes: [replaceBy(meant)], span: [start + before.length - value.length, start + end] };
 }
 
 /** `(a,)` */

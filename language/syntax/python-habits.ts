@@ -4,12 +4,13 @@ import { freeName } from '../editor/actions/free-name.ts';
 import { code, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
 import { itemsAt } from './brackets.ts';
 import { declarationSpan } from './first-words.ts';
+import { beginsWithOperand } from './loose-statements.ts';
 import type { SyntaxIssue, SyntaxSpot } from './syntax-spot.ts';
-import { lineAround, lineBefore, type Token } from './token.ts';
+import { lineAround, lineBefore } from './token.ts';
 
-/** Whether a token is in a topology, an algorithm or a `fn` without vectors. These compute with lists. */
-function isInNetworkCode(text: string, token: Token): boolean {
-  const head = text.slice(declarationSpan(text, token.startOffset)[0], token.startOffset);
+/** Whether an offset is in a topology, an algorithm or a `fn` without vectors. These compute with lists. */
+export function isInNetworkCode(text: string, offset: number): boolean {
+  const head = text.slice(declarationSpan(text, offset)[0], offset);
   return /^\s*(?:topology|algorithm|fn(?!.*\bvector\b))/.test(head);
 }
 
@@ -31,7 +32,7 @@ export function slice({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
       { from, to, isInclusive: operator === '..' },
       text,
     );
-    const isList = isInNetworkCode(text, found);
+    const isList = isInNetworkCode(text, found.startOffset);
     const texts = isList ? [items] : [`vector(${items})`, items];
     const first = isVariable ? '' : 'assign the value to a variable, and ';
     const hint = `${first}list the items with a comprehension, as in ${code(texts[0])}${isList ? '' : ', or select rows after `reshape`'}`;
@@ -47,25 +48,9 @@ export function slice({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
 
 /** `path[::-1]` */
 export function reversingSlice({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
-  if (!found || !text.startsWith('::-1]', found.startOffset) || !isInNetworkCode(text, found)) return undefined;
+  if (!found || !text.startsWith('::-1]', found.startOffset) || !isInNetworkCode(text, found.startOffset))
+    return undefined;
   return simpleError('syntax', 'there are no slices, found `[::-1]`', 'write `reversed(list)`');
-}
-
-/** `v in path`, `v not in path` */
-export function membership({ found, previous, rule, text }: SyntaxSpot): SyntaxIssue | undefined {
-  if (!found || !previous || !isInNetworkCode(text, previous)) return undefined;
-  const { line, span } = lineAround(text, previous);
-  const withoutLoops = line.replace(/(?:\bfor|,)\s*(?:\w+|\([\w, ]*\))\s+in\b/g, (loop) => ' '.repeat(loop.length));
-  const [, before, operator] = /^(.*?(?:\b(?:if|while|require)\b|=).*?\s)((?:not\s+)?in)\s/.exec(withoutLoops) ?? [];
-  if (operator === undefined) return undefined;
-  const start = span[0] + before.length;
-  // After a complete statement, the parser takes `in` for the target of an assignment.
-  if (found.startOffset !== start && !(rule === 'Assignment' && found.startOffset > start)) return undefined;
-  const hint = `write ${code(`${operator === 'in' ? '' : 'not '}contains(list, item)`)}`;
-  return {
-    ...simpleError('syntax', `there is no operator ${code(operator)}`, hint),
-    span: [start, start + operator.length],
-  };
 }
 
 /** `any(v > 0 for v in path)` */
@@ -90,7 +75,7 @@ export function continueStatement({ previous, rule }: SyntaxSpot): SyntaxIssue |
 
 /** `queue.append(v)`, `queue.extend(path)`, `push(queue, v)` */
 export function appendMethod({ found, rule, text }: SyntaxSpot): SyntaxIssue | undefined {
-  if (rule !== 'Assignment' || found?.image !== '(' || !isInNetworkCode(text, found)) return undefined;
+  if (rule !== 'Assignment' || found?.image !== '(' || !isInNetworkCode(text, found.startOffset)) return undefined;
   const [callee, owner, method] =
     /(?:(\w+(?:\[[^{}=]*\])?)\.)?\b(append|push|push_back|add|extend|concat)$/.exec(lineBefore(text, found)) ?? [];
   const args = itemsAt(text, found.startOffset);
@@ -153,7 +138,8 @@ export function unpackingFor({ found, previous, wanted, text }: SyntaxSpot): Syn
   if (names === undefined) return undefined;
   const meant = `(${names})`;
   const issue = simpleError('syntax', 'unpacking a tuple needs parentheses', `write ${code(meant)}`, [
-    replaceBy(meant),
+    // In `for i, j in 0 ..< n`, each name may be meant to run through the range.
+    replaceLikelyBy(meant, /^ +in +(?:zip|enumerate|edges|links)\(/.test(text.slice(start + names.length))),
   ]);
   return { ...issue, span: [start, start + names.length] };
 }
@@ -175,16 +161,22 @@ export function floorDivision({ previous, text }: SyntaxSpot): SyntaxIssue | und
   if (!previous || !/[\w)\]]$/.test(previous.image)) return undefined;
   const end = previous.startOffset + previous.image.length;
   const [, blanks, comment] = /^([ \t]*)\/\/(.*)/.exec(text.slice(end)) ?? [];
-  const count = (signs: RegExp): number => comment.match(signs)?.length ?? 0;
-  if (
-    comment === undefined ||
-    (count(/[)\]]/g) <= count(/[([]/g) && !/^\s*\w+(?:\s*[-+*<>=!]+\s*\w+)*\s*(?:\{|from\b|to\b|then\b)/.test(comment))
-  )
-    return undefined;
+  if (comment === undefined) return undefined;
+  const isSafe = hidesCode(comment);
+  if (!isSafe && !/^\s*\w+(?:\s*[-+*<>=!]+\s*\w+)*\s*(?:\{|from\b|to\b|then\b)/.test(comment)) return undefined;
   const start = end + blanks.length;
-  const fix = { ...replaceSafelyBy('div'), replacement: `${blanks ? '' : ' '}div${/^\s/.test(comment) ? '' : ' '}` };
+  const fix = {
+    ...replaceLikelyBy('div', isSafe),
+    replacement: `${blanks ? '' : ' '}div${/^\s/.test(comment) ? '' : ' '}`,
+  };
   const message = '`//` begins a comment, so the rest of the line is not read';
   return { ...simpleError('syntax', message, 'integer division is written `div`', [fix]), span: [start, start + 2] };
+}
+
+/** Whether the text of a comment continues its line: it closes a bracket, or opens a block. */
+export function hidesCode(comment: string): boolean {
+  const count = (signs: RegExp): number => comment.match(signs)?.length ?? 0;
+  return (count(/[)\]]/g) > count(/[([]/g) || comment.includes('{')) && beginsWithOperand(comment);
 }
 
 /** `elif`, which the parser takes for the target of an assignment. */

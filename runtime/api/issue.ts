@@ -34,8 +34,13 @@ export interface Fix {
   readonly title: string;
   /** Replaces the text that the issue marks. */
   readonly replacement: string;
-  /** `true` if no other fix is plausible and the meaning stays the same, so that it can be applied without asking. */
+  /**
+   * `true` for a safe fix: the text has one reading, and the replacement provably computes it. Any other fix is a
+   * suggestion, and is never applied without asking.
+   */
   readonly isCertain?: boolean;
+  /** `true` for a suggestion that would be safe if its statement had no sign with another meaning in Python. */
+  readonly isAmbiguous?: boolean;
   /** `true` if it is probably meant, so that it is offered even if it uncovers other errors. */
   readonly isLikely?: boolean;
 }

@@ -65,7 +65,7 @@ const VALUES: Readonly<Record<string, string>> = {
   'np.sqrt(8)': 'sqrt(8)',
   'pow(2, 1 + 2)': '2 ^ (1 + 2)',
   '[k for k in range(4)]': '[k for k in 0 ..< 4]',
-  '[k for k in range(1, 2 + 7, 2)]': '[k for k in 1 ..< (2 + 7) by 2]',
+  '[k for k in range(1, 2 + 7, 2)]': '[k for k in 1 ..< 2 + 7 by 2]',
   '8 // 2': '8 div 2',
 };
 

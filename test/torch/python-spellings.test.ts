@@ -61,8 +61,8 @@ const INPUTS: readonly Readonly<Record<string, Input>>[] = [
     ],
   },
 ];
-/** Their names are those of JAX or of spreadsheets. */
-const WITHOUT_REFERENCE = ['ln', 'pmean'];
+/** Their names are those of JAX, Julia or spreadsheets. */
+const WITHOUT_REFERENCE = ['ln', 'pmean', 'reverse'];
 const DRAWS = 2000;
 /** The iterate, which holds the result. */
 const START = [2.25, 0.75, 0, 0];

@@ -1,5 +1,5 @@
 /**
- * Code actions: quick fixes from diagnostics and from the syntax tree, `source.fixAll` for fixes that are certain,
+ * Code actions: quick fixes from diagnostics and from the syntax tree, `source.fixAll` for the safe ones,
  * refactorings of the selection, tests of methods, and `source.organizeImports`. Every fix is tried before it is offered.
  */
 import { Cancellation, type LangiumDocument, TextDocument } from 'langium';
@@ -15,7 +15,7 @@ import {
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { Fix } from '../../../runtime/api/issue.ts';
 import type { Catalogs } from '../../catalogs.ts';
-import type { TryFixes } from '../../fixes/editor-trial.ts';
+import type { FixAll, TryFixes } from '../../fixes/editor-trial.ts';
 import type { DiagnosticData } from '../../validator.ts';
 import { addTestActions } from '../add-test/actions.ts';
 import type { TestWriter } from '../add-test/write-test.ts';
@@ -36,9 +36,11 @@ export class SynclineCodeActionProvider implements CodeActionProvider {
   private readonly catalogs: Catalogs;
   private readonly client: AskClient;
   private readonly working: TryFixes;
+  private readonly fixAll: FixAll;
   private readonly testWriter: TestWriter;
 
-  constructor(catalogs: Catalogs, client: AskClient, working: TryFixes, testWriter: TestWriter) {
+  constructor(catalogs: Catalogs, client: AskClient, working: TryFixes, fixAll: FixAll, testWriter: TestWriter) {
+    this.fixAll = fixAll;
     this.testWriter = testWriter;
     this.working = working;
     this.catalogs = catalogs;
@@ -60,7 +62,7 @@ export class SynclineCodeActionProvider implements CodeActionProvider {
     ];
     const [fixes, all, tests] = await Promise.all([
       !only || wants(CodeActionKind.QuickFix) ? this.quickFixes(document, diagnostics, token) : [],
-      wants(CodeActionKind.SourceFixAll) ? fixAll(document, this.working) : [],
+      wants(CodeActionKind.SourceFixAll) ? this.safeFixes(document, token) : [],
       !only || wants(CodeActionKind.Refactor)
         ? addTestActions(document, { range, context }, this.client(), this.testWriter, token)
         : [],
@@ -90,18 +92,28 @@ export class SynclineCodeActionProvider implements CodeActionProvider {
       const found = [...carriedFixes(diagnostic), ...quickFixesFor(diagnostic, document, this.catalogs(document))];
       const silence = suppressionFixes(diagnostic, document);
       const fixes = await this.working(document, diagnostic, distinctFixes(found, document), token);
+      const isSafe = (index: number): boolean => index === 0 && fixes[0]?.isCertain === true;
       return [
         ...this.playing(document, diagnostic),
         ...[...fixes.filter(hasNewTitle), ...silence].map(({ title, edits }, index) => ({
-          title,
+          title: isSafe(index) ? `${title} (safe)` : title,
           kind: CodeActionKind.QuickFix,
           diagnostics: [diagnostic],
-          isPreferred: index === 0 && fixes[0]?.isCertain === true,
+          isPreferred: isSafe(index),
           ...editing(document, edits),
         })),
       ];
     });
     return (await Promise.all(actions)).flat();
+  }
+
+  private async safeFixes(document: LangiumDocument, token: Cancellation.CancellationToken): Promise<CodeAction[]> {
+    const diagnostics = (document.diagnostics ?? []).filter((diagnostic) => fixesOf(diagnostic)[0]?.isCertain);
+    const edits = diagnostics.length > 0 ? await this.fixAll(document, token) : [];
+    if (edits.length === 0) return [];
+    return [
+      { title: 'Apply all safe fixes', kind: CodeActionKind.SourceFixAll, diagnostics, ...editing(document, edits) },
+    ];
   }
 
   /** Opens the drawing of the network at the step that makes an algorithm wrong. */
@@ -158,37 +170,4 @@ function carriedFixes(diagnostic: Diagnostic): QuickFix[] {
       TextEdit.replace(use, replacement),
     ),
   }));
-}
-
-/**
- * Applies fixes that are certain, one per line, because later errors of a line may follow from the first. Guesses and
- * removals are left out.
- */
-async function fixAll(document: LangiumDocument, working: TryFixes): Promise<CodeAction[]> {
-  let lastLine = -1;
-  const certain = inOrder(document.diagnostics ?? []).filter((diagnostic) => {
-    const { start, end } = diagnostic.range;
-    const isFirst = start.line > lastLine;
-    lastLine = Math.max(lastLine, end.line);
-    const [fix, ...others] = fixesOf(diagnostic);
-    return isFirst && others.length === 0 && fix?.isCertain === true;
-  });
-  const tried = await Promise.all(certain.map((diagnostic) => working(document, diagnostic, carriedFixes(diagnostic))));
-  const fixed = certain.filter((_, i) => tried[i].length > 0);
-  if (fixed.length === 0) return [];
-  const edits = fixed.flatMap((diagnostic) => carriedFixes(diagnostic).flatMap(({ edits }) => edits));
-  return [
-    {
-      title: 'Fix all errors that have an unambiguous fix',
-      kind: CodeActionKind.SourceFixAll,
-      diagnostics: fixed,
-      ...editing(document, edits),
-    },
-  ];
-}
-
-function inOrder(diagnostics: readonly Diagnostic[]): Diagnostic[] {
-  return [...diagnostics].sort(
-    ({ range: { start: a } }, { range: { start: b } }) => a.line - b.line || a.character - b.character,
-  );
 }

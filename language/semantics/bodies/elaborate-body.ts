@@ -10,7 +10,7 @@ import type { Params } from '../../../runtime/api/descriptor.ts';
 import { missingLength } from '../../../runtime/bodies/with-run-length.ts';
 import type * as ast from '../../generated/ast.ts';
 import type { Context, SpottedIssue } from '../context.ts';
-import { replaceBy, simpleError, unknownName, warning } from '../issues.ts';
+import { replaceLikelyBy, simpleError, unknownName, warning } from '../issues.ts';
 import { checkConstantStates } from '../methods/check-constant-states.ts';
 import { checkEffect, checkProgram } from '../methods/check-method.ts';
 import { checkLets, checkUnused } from '../methods/check-unused.ts';
@@ -168,7 +168,8 @@ export function checkType(type: ast.TypeName | undefined, isOfFunction: boolean,
   if (!known.includes(type.name)) {
     const meant = ELSEWHERE[type.name.toLowerCase()];
     const unknown = unknownName('type', type.name, known, meant && `did you mean \`${meant}\`?`);
-    const fixes = meant ? [replaceBy(meant)] : unknown.fixes;
+    const isSynonym = /^(?:float|double|number|u?int|integer|bool|str|string)$/i.test(type.name) && !type.item;
+    const fixes = meant ? [replaceLikelyBy(meant, isSynonym)] : unknown.fixes;
     context.report({ ...unknown, fixes, spot: { node: type } });
     return;
   }

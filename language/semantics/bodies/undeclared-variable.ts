@@ -37,25 +37,48 @@ export function undeclaredVariable(node: ast.NameReference): Issue {
   const orState = keywords.length > 1 ? `, or ${code(`state ${name} = 0`)} ${purpose}` : '';
   const end = node.$container.$cstNode?.end ?? 0;
   const isFirstUse = isAssigned(node) && uses.every(({ $cstNode }) => ($cstNode?.offset ?? 0) >= end);
+  const isSafe = keywords[0] === 'let' && isTemporary(node, uses, keywords.includes('state'));
   const fixes = keywords.map((keyword) => ({
-    ...replaceLikelyBy(`${keyword} ${name}`),
+    ...replaceLikelyBy(`${keyword} ${name}`, isSafe && keyword === 'let'),
     title: `Declare ${code(name)} with ${code(keyword)}`,
   }));
   return { ...issue, hint: `declare it first: ${code(`let ${name} = …`)}${orState}`, fixes: isFirstUse ? fixes : [] };
 }
 
+/**
+ * Whether `let` is the only reading: the name is read in the block of its assignment, and nowhere without an assignment
+ * above it. In a method, a variable that is assigned again may be meant as a `state`.
+ */
+function isTemporary(node: ast.NameReference, uses: readonly ast.NameReference[], mayBeState: boolean): boolean {
+  const isInScope = (use: AstNode, { $container: line }: AstNode): boolean =>
+    (use.$cstNode?.offset ?? 0) >= (line?.$cstNode?.end ?? 0) &&
+    AstUtils.hasContainerOfType(use, (container) => container === line?.$container);
+  const targets = [node, ...uses.filter(isAssigned)];
+  const reads = uses.filter((use) => !isAssigned(use));
+  const isUpdated = uses.some((use) => isInScope(use, node) && AstUtils.hasContainerOfType(use, isAssigned));
+  return (
+    !(mayBeState && isUpdated) &&
+    reads.some((read) => isInScope(read, node)) &&
+    reads.every((read) => targets.some((target) => isInScope(read, target)))
+  );
+}
+
 /** `chunks = n`: the word of a statement of this kind of body is assigned. */
 export function assignedKeyword(node: ast.NameReference): SpottedIssue | undefined {
   const [word, line] = [referredName(node), node.$container];
-  if (!ast.isAssignment(line) || !WORDS_WITH_VALUE.includes(word)) return undefined;
+  if (!ast.isAssignment(line) || line.update || !WORDS_WITH_VALUE.includes(word)) return undefined;
   const { category } = BODY_WORDS.find((one) => one.word === word) ?? {};
   if (category !== bodyAround(node)?.category) return undefined;
   const { value } = line;
   const items = (ast.isList(value) && value.iterations.length === 0) || ast.isGroup(value) ? value.items : [value];
   const meant = `${word} ${items.map(sourceText).join(', ')}`;
+  // A word that is read elsewhere may be meant as a variable.
+  const references = nodesIn(blockOwnerAround(node) ?? line).filter(ast.isNameReference);
+  const isOnlyUse = references.every((one) => one === node || referredName(one) !== word);
+  const isSafe = isOnlyUse && (word === 'grid' || !ast.isList(value));
   const message = `${code(word)} begins a statement, and is not a variable`;
   return {
-    ...simpleError('name/unknown', message, `write ${code(meant)}`, [replaceLikelyBy(meant)]),
+    ...simpleError('name/unknown', message, `write ${code(meant)}`, [replaceLikelyBy(meant, isSafe)]),
     spot: { node: line },
   };
 }

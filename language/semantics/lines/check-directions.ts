@@ -10,7 +10,7 @@ import { isItem } from '../bodies/items.ts';
 import { type Context, sourceText } from '../context.ts';
 import { findAxis } from '../expectation.ts';
 import { withColumns } from '../functions/tabulate.ts';
-import { code, replaceSafelyBy, warning } from '../issues.ts';
+import { code, replaceLikelyBy, warning } from '../issues.ts';
 import { metricNamed } from '../operations/metrics-of.ts';
 import { elaborate } from '../values/elaborate-expression.ts';
 import { foldOfCall } from '../values/elaborate-fold.ts';
@@ -35,7 +35,7 @@ export function checkDirections(
     const stated = `${better}IsBetter(${sourceText(node)})`;
     const message = `${code(fold)} skips diverged points only because the name ${code(metric)} suggests that ${better} is better`;
     const issue = warning('metric/direction-by-name', message, `state the direction with ${code(stated)}`);
-    context.report({ ...issue, fixes: [replaceSafelyBy(stated)], spot: { node } });
+    context.report({ ...issue, fixes: [replaceLikelyBy(stated)], spot: { node } });
   }
 }
 

@@ -2,7 +2,7 @@
 import type { Issue } from '../../../runtime/api/issue.ts';
 import type { Expectation } from '../expectation.ts';
 import { code, replaceBy, replaceLikelyBy, simpleError } from '../issues.ts';
-import { isCertainTypoOf, isTypoOf } from './nearest.ts';
+import { isCloseTypoOf, isTypoOf } from './nearest.ts';
 
 const SYNONYMS = new Map([
   ['true', /^(yes|y|t|enabled?)$/i],
@@ -13,8 +13,11 @@ const SYNONYMS = new Map([
 export function unknownBoolean(name: string, expected: Expectation | undefined): Issue | undefined {
   const message = `there is no name ${code(name)}`;
   const words = [...SYNONYMS.keys()];
-  const same = words.find((word) => isCertainTypoOf(name, word));
-  if (same) return simpleError('name/unknown', message, `write ${code(same)}`, [replaceLikelyBy(same, true)]);
+  const same = words.find((word) => isCloseTypoOf(name, word));
+  if (same)
+    return simpleError('name/unknown', message, `write ${code(same)}`, [
+      replaceLikelyBy(same, same === name.toLowerCase()),
+    ]);
   if (expected?.param?.kind !== 'boolean') return undefined;
   const meant = words.find((word) => isTypoOf(name, word) || SYNONYMS.get(word)?.test(name));
   const fixes = meant ? [replaceLikelyBy(meant)] : words.map(replaceBy);

@@ -33,6 +33,7 @@ import { elaborateCurveValue } from '../values/elaborate-curve-value.ts';
 import { elaborate, elaborateInPlace, literal } from '../values/elaborate-expression.ts';
 import { elaborateLetValue } from '../values/elaborate-unpacked.ts';
 import { isListValue } from '../values/is-list-value.ts';
+import { withSafeRespelling } from '../values/mistakes/kinds-called.ts';
 import { unitBehindSlash } from '../values/mistakes/unit-behind-slash.ts';
 import { unknownDuringRun } from '../values/mistakes/unknown-during-run.ts';
 import { dimensionOfUnit } from '../values/unit-dimension.ts';
@@ -43,6 +44,7 @@ import { definedByItself, openSince } from './defined-by-itself.ts';
 import { withVariantHint } from './kind-variants.ts';
 import { isTypoOf, nearest } from './nearest.ts';
 import { nearestOptions } from './nearest-options.ts';
+import { noneAsArgument } from './none-argument.ts';
 import { ambiguousPlaceholder } from './placeholder.ts';
 import { progressAxesAt, progressAxisOf } from './progress-axes.ts';
 import { referredName } from './referred-name.ts';
@@ -470,6 +472,11 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
   const expected = expectationAt(node, context.catalog);
   const candidates = namesFor(node, context);
   const isTypo = isTypoOf(name, nearest(name, candidates, 1)[0]);
+  const ofNone = noneAsArgument(node, expected, context.catalog);
+  if (ofNone) {
+    context.report(ofNone);
+    return BROKEN;
+  }
   const ofBoolean = unknownBoolean(name, isTypo && name.length > 3 ? undefined : expected);
   if (ofBoolean && expected?.type.is !== 'choice') {
     context.report({ ...ofBoolean, spot: { node } });
@@ -514,7 +521,8 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
   const meant = category
     ? kindsMeantBy(name, category, context.catalog).slice(0, MOST_MEANT)
     : figuresMeant(node, context);
-  const plain = unknownName(category ? nounOf(category) : 'name', name, candidates, missing, meant);
+  const unknown = unknownName(category ? nounOf(category) : 'name', name, candidates, missing, meant);
+  const plain = category ? withSafeRespelling(unknown, name, context.catalog) : unknown;
   const isExplained = !category || missing !== undefined || meant.length > 0;
   const found = isExplained ? plain : withCatalogHint(plain, name, placeOf(node, category, context.catalog));
   const issue = withVariantHint(found, name, category, context.catalog);

@@ -3,6 +3,7 @@
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { Issue } from '../../../runtime/api/issue.ts';
 import * as ast from '../../generated/ast.ts';
+import { localsAround } from '../bodies/body-locals.ts';
 import { isGraphCode } from '../bodies/given-names.ts';
 import { type SpottedIssue, sourceText } from '../context.ts';
 import { calleeName, expectationAt } from '../expectation.ts';
@@ -12,6 +13,7 @@ import { methodAround } from '../methods/method-around.ts';
 import { kindsSpelled } from '../values/mistakes/kinds-called.ts';
 import { SPELLINGS, type Spelling } from './python-spellings.ts';
 import { referredName } from './referred-name.ts';
+import { visibleDeclarations } from './visible-declarations.ts';
 
 interface Translation {
   readonly text: string;
@@ -71,8 +73,17 @@ function translate(
   const offered = matches.filter(({ key }) => key === matches[0].key);
   return offered.map(({ spelling, bound }) => {
     const translation = substitute(spelling, bound);
-    return { ...translation, isCertain: translation.isCertain && offered.length === 1 };
+    return { ...translation, isCertain: translation.isCertain && offered.length === 1 && holdsAt(node, spelling) };
   });
+}
+
+/** Whether the text of an entry has its usual meaning in place of a node. */
+function holdsAt(node: ast.Expression, { text }: Spelling): boolean {
+  // `torch.range` includes its end, and `+` joins ranges where NumPy adds them.
+  if (text.includes('..') && (ast.isArithmetic(node.$container) || sourceText(node).startsWith('torch.range')))
+    return false;
+  const builtIns: readonly string[] = text.match(/(?<![$\w])[a-z]\w*/g) ?? [];
+  return ![...visibleDeclarations(node), ...localsAround(node)].some(({ name }) => builtIns.includes(name));
 }
 
 /** Calls of Python among the arguments are translated too. */
@@ -83,7 +94,8 @@ function substitute(spelling: Spelling, bound: ReadonlyMap<string, ast.Expressio
     const argument = args.get(name)?.text ?? '';
     const startsItem = /(^|\(|, |if |then |else )$/.test(template.slice(0, at));
     const endsItem = /^($|[),]| then| else)/.test(template.slice(at + placeholder.length));
-    return startsItem && endsItem ? argument : operand(argument);
+    const isBound = /^[^^]*\.\./.test(template) && !/\bif\b|\.\./.test(argument);
+    return (startsItem && endsItem) || isBound ? argument : operand(argument);
   });
   // A call that is written twice draws, sends or computes twice.
   const repeatsCall = [...args].some(
@@ -128,7 +140,8 @@ function adviceFor(node: ast.Expression, translations: readonly Translation[]): 
 function inPlaceOf({ $container: parent }: ast.Expression, text: string): string {
   const isTight = [ast.isArithmetic, ast.isPower, ast.isUnary, ast.isIndex, ast.isMember].some((is) => is(parent));
   const isLoose = ast.isComparison(parent) || ast.isLogical(parent);
-  return isTight || (isLoose && /\b(if|and|or|not)\b|[<>=]/.test(text)) ? operand(text) : text;
+  const isNestedRange = text.includes('..') && (ast.isList(parent) || ast.isConditional(parent));
+  return isTight || isNestedRange || (isLoose && /\b(if|and|or|not)\b|[<>=]/.test(text)) ? operand(text) : text;
 }
 
 /** The hint and the fixes for a call, if its arguments are read as in Python. */

@@ -50,7 +50,7 @@ export const isMisspelling = (name: string, candidate: string | undefined): bool
  * Whether only the case differs, or two letters are swapped: `Torus`, `tours`. Short names and digits are excluded,
  * because `X` and `x`, or `beta12` and `beta21`, can be different variables.
  */
-export function isCertainTypoOf(name: string, candidate: string): boolean {
+export function isCloseTypoOf(name: string, candidate: string): boolean {
   const [written, meant] = [name, candidate].map(plainName);
   if (written === meant) return written.length >= 3;
   return written.length >= 4 && isSwapOf(written, meant) && name.replace(/\D/g, '') === candidate.replace(/\D/g, '');

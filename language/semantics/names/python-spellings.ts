@@ -16,7 +16,7 @@ export interface Spelling {
   readonly text: string;
   /** Where it applies; everywhere if absent. `outside` of methods includes `network`: topologies and algorithms. */
   readonly in?: readonly (MethodPlace | 'outside' | 'network')[];
-  /** How the text differs from the original. Its fix is then never applied unasked. */
+  /** How the text differs from the original. Its fix is then a suggestion. */
   readonly caveat?: string;
   /** Whether the name has other meanings too, with the same consequence. */
   readonly isGuess?: true;
@@ -229,7 +229,7 @@ const GRAPHS: readonly Spelling[] = [
   variable('inf|infinity', '1 / 0', NETWORKS),
   { ...constant('inf', '1 / 0'), ...NETWORKS },
   call('float(v: "inf")', '1 / 0', NETWORKS),
-  call('float(v)', '$v', NETWORKS),
+  call('float(v)', '$v', guess(NOT_DIFFERENTIATED)),
   ...hints(NETWORKS, {
     'distance|hops|shortest_path_length': 'shortestPathLength(source, target)',
     'shortest_path|dijkstra_path': 'shortestPath(source, target)',
@@ -241,6 +241,8 @@ const GRAPHS: readonly Spelling[] = [
 ];
 
 const LISTS: readonly Spelling[] = [
+  call('reverse(list)', 'reversed($list)'),
+  call('list(list)', '$list', { isGuess: true }),
   call('any(list)', 'contains($list, true)', NETWORKS),
   call('all(list)', 'not contains($list, false)', NETWORKS),
   ...hints(OUTSIDE, { 'append|concat|concatenate': 'list + [item]', sorted: 'sort(list)' }),

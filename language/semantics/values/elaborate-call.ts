@@ -70,7 +70,7 @@ import { DEFERRED, findingsOf } from './kind-findings.ts';
 import { calledChoice } from './mistakes/called-choice.ts';
 import { calledSchedule } from './mistakes/called-schedule.ts';
 import { startsWithDeclaredName } from './mistakes/dashed-name.ts';
-import { kindsCalled } from './mistakes/kinds-called.ts';
+import { kindsCalled, withSafeRespelling } from './mistakes/kinds-called.ts';
 import { productAsCall } from './mistakes/missing-product.ts';
 import { unknownParameter } from './mistakes/other-parameters.ts';
 import { explainFlags } from './mistakes/program-flags.ts';
@@ -132,7 +132,8 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
     const missing = context.catalog.missing?.(name, category);
     const reason = missing ?? hintToMeasure(node, context);
     const meant = category || mayBeKind(node) ? kindsCalled(name, category, context.catalog) : [];
-    const plain = unknownName(what, name, candidates, reason, meant);
+    const unknown = unknownName(what, name, candidates, reason, meant);
+    const plain = category ? withSafeRespelling(unknown, name, context.catalog) : unknown;
     const isExplained = !category || reason !== undefined || meant.length > 0;
     const found = isExplained ? plain : withCatalogHint(plain, name, placeOf(node, category, context.catalog));
     const issue = withVariantHint(found, name, category, context.catalog);

@@ -46,7 +46,8 @@ const CERTAIN: readonly Case[] = [
   [value, 'g.where(g > 0, x)', '(if g > 0 then g else x)'],
   [value, 'np.square(g)[0]', '(g ^ 2)[0]'],
   [value, 'zeros_like(x)', 'zeros()'],
-  [nesterov, 'flase', 'false'],
+  [(line) => body(`${line}\n  x = x - gamma * gradient`), 'gamma = 0.1', 'let gamma = 0.1'],
+  [(line) => body(`${line}\n  x = x - u * u`), 'u = sign(gradient)', 'let u = sign(gradient)'],
   [nesterov, 'True', 'true'],
   [axis, 'np.logspace(-2, 1, 4)', '10 ^ (-2) .. 10 ^ 1 in 4 log'],
 ];
@@ -73,9 +74,9 @@ const LIKELY: readonly Case[] = [
     '16 GB/s, bandwidth: n',
     'n, bandwidth: 16 GB/s',
   ],
-  [(line) => body(`${line}\n  x = x - gamma * gradient`), 'gamma = 0.1', 'let gamma = 0.1'],
   [(line) => `problem mine {\n  ${line}\n  loss = dot(w, w)\n}`, 'w = zeros(2)', 'state w = zeros(2)'],
   [fn, 'v.detach()', 'stopGradient(v)'],
+  [nesterov, 'flase', 'false'],
   [nesterov, 'no', 'false'],
   [attacked, '20, corrupted: 5', '20, corrupted: 25%'],
   [attacked, '7, corrupted: 2', '7, corrupted: 2 / 7'],
@@ -85,7 +86,6 @@ const LIKELY: readonly Case[] = [
   [split, 'dirichlet(0.1)', 'dirichlet, concentration: 0.1'],
   [momentum, 'm = 0\n  ', 'state m = 0\n  '],
   [momentum, '', 'state m = 0\n  '],
-  [(line) => body(`${line}\n  x = x - u * u`), 'u = sign(gradient)', 'let u = sign(gradient)'],
 ];
 
 for (const [isCertain, cases] of [

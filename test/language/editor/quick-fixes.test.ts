@@ -302,19 +302,19 @@ describe('comments that suppress a warning', () => {
 
 describe('fixing everything', () => {
   const text =
-    'topology a = tours(8, 8, bandwith: 16 GB/s)\nlet b = max(1, 2 ns)\ntopology c = torus(8, 8, bandwidth: 16)\n';
+    'topology a = Torus(8, 8, bandwith: 16 GB/s)\nlet b = max(1, 2 ns)\ntopology c = torus(8, 8, bandwidth: 16)\n';
 
   it('applies fixes without alternatives', async () => {
-    const [all, ...others] = await offeredFor('topology a = tours(8)\nalgorithm b = ring(Order: rank)\n', [
+    const [all, ...others] = await offeredFor('topology a = Torus(8)\n\nalgorithm b = ring(order=rank)\n', [
       CodeActionKind.SourceFixAll,
     ]);
     assert.deepEqual(others, []);
-    assert.equal(all.after, 'topology a = torus(8)\nalgorithm b = ring(order: rank)\n');
+    assert.equal(all.after, 'topology a = torus(8)\n\nalgorithm b = ring(order: rank)\n');
   });
 
   it('does not change diagnostics with several fixes or none', async () => {
     const [all] = await offeredFor(text, [CodeActionKind.SourceFixAll]);
-    assert.equal(all.after, text.replace('tours', 'torus'));
+    assert.equal(all.after, text.replace('Torus', 'torus'));
     assert.deepEqual(await offeredFor('let b = max(1, 2 ns)', [CodeActionKind.SourceFixAll]), []);
   });
 

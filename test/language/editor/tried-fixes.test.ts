@@ -15,12 +15,12 @@ describe('quick fixes for a single mistake', () => {
   const ADAM = 'train quadratic(4) with adam(lr: rate)';
   for (const [lines, ...expected] of sample(
     [
-      ['allreduce 64 MiB on H100(nodes: 4) using nccl', 'Replace by `h100`'],
-      ['pretrain llama3_8B with parallel(zero: 3) on h100(1)', 'Replace by `llama3_8b`'],
-      ['train quadratic(4) with AdamW(lr: 0.1) for 10 steps', 'Replace by `adamw(lr: 0.1)`'],
-      [`${PRETRAIN} parallel(zero: 3, micro_batch: 1) on h100(1)`, 'Replace by `microBatch`'],
-      [`${PRETRAIN} parallel(tp: 8) on h100(1)`, 'Replace by `tensor`'],
-      [`${PRETRAIN} parallel(tensor: 8, pipeline_model_parallel_size: 2) on h100(2)`, 'Replace by `pipeline`'],
+      ['allreduce 64 MiB on H100(nodes: 4) using nccl', 'Replace by `h100` (safe)'],
+      ['pretrain llama3_8B with parallel(zero: 3) on h100(1)', 'Replace by `llama3_8b` (safe)'],
+      ['train quadratic(4) with AdamW(lr: 0.1) for 10 steps', 'Replace by `adamw(lr: 0.1)` (safe)'],
+      [`${PRETRAIN} parallel(zero: 3, micro_batch: 1) on h100(1)`, 'Replace by `microBatch` (safe)'],
+      [`${PRETRAIN} parallel(tp: 8) on h100(1)`, 'Replace by `tensor` (safe)'],
+      [`${PRETRAIN} parallel(tensor: 8, pipeline_model_parallel_size: 2) on h100(2)`, 'Replace by `pipeline` (safe)'],
       [`${PRETRAIN} parallel(tensor: 8, dp: 1) on h100(1)`, 'Remove `dp: 1`'],
       [`${PRETRAIN} parallel(tensor: 8, tp: 8) on h100(1)`],
       [`${PRETRAIN} parallel(zero: 3) on h100(1)\nexpect fits`, 'Replace by `freeMemory >= 0 B`'],

@@ -39,4 +39,15 @@ describe('diagnostics', () => {
     assert.equal(document.getText(), SMALL);
     await until('the report is gone', () => vscode.languages.getDiagnostics(document.uri).length === 0);
   });
+
+  it('of pasted Python disappear with one Fix All', async () => {
+    const pasted = 'fn f(k: int) = sum([i**2 if i%2 == 0 else 0 for i in range(k)])  # even squares\n';
+    const fixed = 'fn f(k: count) = sum([if i mod 2 == 0 then i ^ 2 else 0 for i in 0 ..< k]) // even squares\n';
+    const document = await openFile('fix-all.syncline', pasted);
+    await until('the mistake is reported', () => vscode.languages.getDiagnostics(document.uri).length > 0);
+    await vscode.commands.executeCommand('editor.action.fixAll');
+    await until('the text changes', () => document.getText() !== pasted);
+    assert.equal(document.getText(), fixed);
+    await until('the report is gone', () => vscode.languages.getDiagnostics(document.uri).length === 0);
+  });
 });

@@ -4,7 +4,7 @@ import type { AnyDescriptor, Catalog, Category } from '../../../../runtime/api/d
 import type { Fix, Issue } from '../../../../runtime/api/issue.ts';
 import { hasName, isCalled } from '../../../../runtime/api/other-names.ts';
 import { modelNamed } from '../../../../runtime/workloads/import/model-named.ts';
-import { code, orList, replaceBy, replaceLikelyBy, simpleError } from '../../issues.ts';
+import { code, orList, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError } from '../../issues.ts';
 import { isKnownAs } from '../../names/catalog-lookup.ts';
 import { plainName } from '../../names/nearest.ts';
 import { wordsOf } from '../../names/same-words.ts';
@@ -25,9 +25,27 @@ export function kindsSpelled(text: string, category: Category | undefined, catal
   return [...new Set(same.length > 0 ? same.map(({ name }) => name) : kindsCalled(text, category, catalog))];
 }
 
-/** Only another spelling of the same name is certain; other names can mean a related kind, or another version. */
-export const replaceByKinds = (written: string, kinds: readonly string[]): Fix[] =>
-  kinds.map((kind) => (kinds.length === 1 ? replaceLikelyBy(kind, hasName([kind], written)) : replaceBy(kind)));
+export const replaceByKinds = (written: string, kinds: readonly string[], catalog: Catalog): Fix[] =>
+  kinds.map((kind) =>
+    kinds.length === 1 ? replaceLikelyBy(kind, isRespelling(written, kind, catalog)) : replaceBy(kind),
+  );
+
+/** Makes the only fix of an unknown kind safe if it is the same name, as for `H100` or `fat_tree`. */
+export function withSafeRespelling(issue: Issue, written: string, catalog: Catalog): Issue {
+  const [fix, ...others] = issue.fixes ?? [];
+  const isSafe = fix && others.length === 0 && isRespelling(written, fix.replacement, catalog);
+  return isSafe ? { ...issue, fixes: [replaceSafelyBy(fix.replacement)] } : issue;
+}
+
+/**
+ * Other names can mean a related kind, or another version. Optimizers and schedules such as `Lion` come from libraries
+ * with other defaults and another order of arguments.
+ */
+function isRespelling(written: string, name: string, catalog: Catalog): boolean {
+  const categories = catalog.kinds.filter((kind) => kind.name === name).map(({ category }) => category);
+  const isOfLibrary = categories.includes('optimizer') || categories.includes('schedule');
+  return categories.length > 0 && !isOfLibrary && hasName([name], written);
+}
 
 /** What to write for a language model that the catalog does not have. */
 export const OTHER_MODEL =
@@ -44,7 +62,7 @@ export function dashedKindAt(
   const kinds = kindsSpelled(written, category, catalog);
   if (kinds.length === 0 && category !== 'workload') return undefined;
   const hint = kinds.length > 0 ? `write ${orList(kinds)}` : OTHER_MODEL;
-  const fixes = replaceByKinds(written, kinds);
+  const fixes = replaceByKinds(written, kinds, catalog);
   return {
     written,
     issue: simpleError('name/unknown', `there is no ${category ?? 'name'} ${code(written)}`, hint, fixes),

@@ -56,11 +56,15 @@ export function mismatch(
     };
   const bare = ast.isText(node) ? withoutQuotes(node, type, catalog) : undefined;
   if (bare !== undefined)
-    return { ...issue, hint: `write it without quotes: \`${bare}\``, fixes: [replaceSafelyBy(bare)] };
+    return {
+      ...issue,
+      hint: `write it without quotes: \`${bare}\``,
+      fixes: [replaceLikelyBy(bare, sourceText(node) === `"${bare}"`)],
+    };
   const category = type.is === 'kind' ? type.category : param?.or;
   if (ast.isText(node) && category) {
     const meant = kindsSpelled(node.value ?? '', category, catalog);
-    const fixes = replaceByKinds(node.value ?? '', meant);
+    const fixes = replaceByKinds(node.value ?? '', meant, catalog);
     if (meant.length > 0) return { ...issue, hint: `write ${orList(meant)}, without quotes`, fixes };
     if (type.is === 'kind') {
       const hint =

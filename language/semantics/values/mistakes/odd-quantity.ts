@@ -49,10 +49,16 @@ export function oddQuantity(node: ast.Quantity | ast.NumberLiteral, catalog: Cat
   const isWordOnly = texts.length === units.length && units.every(({ times }) => times === 1);
   const shown = isWordOnly ? units.map(({ unit }) => unit.symbol) : texts;
   const spot = isWordOnly ? { node, from: text.length - word.length } : { node };
-  // A small `b` is written for bits and for bytes.
-  const fixes = shown.map((one) => (shown.length === 1 ? replaceLikelyBy(one, !/bs?$/.test(word)) : replaceBy(one)));
+  const fixes = shown.map((one) => (shown.length === 1 ? replaceLikelyBy(one, hasOneMeaning(word)) : replaceBy(one)));
   return { ...simpleError('unit/unknown', message, `did you mean ${orList(shown)}?`, fixes), spot };
 }
+
+/**
+ * `usec`, `Gbit/s` and `Gb/s` name one unit. Other spellings with `b`, such as `gbps`, `GBps` and `Mb`, are written for
+ * bits and for bytes, and a prefix alone is decimal or binary.
+ */
+const hasOneMeaning = (word: string): boolean =>
+  /^[kMGTP]i?[bB]\/s/.test(word) || (word.length > 1 && !/b(?:p?s|p?\s*\/.*)?$/i.test(word));
 
 interface Written {
   /** The number in the notation of the language. */

@@ -186,6 +186,7 @@ experiment e { allreduce 1 MiB on ring(4, bandwidth: 1 GB/s) using late }
         () => builtinCatalog,
         () => ({ ...NO_CLIENT(), commands }),
         async () => [],
+        async () => [],
         () => assert.fail('an algorithm gets no test'),
       );
       const context = { diagnostics: [diagnostic] };

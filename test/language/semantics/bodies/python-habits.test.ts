@@ -59,7 +59,7 @@ describe('Python in an algorithm', () => {
     ['let x = ranks()[1:3]', '[2, 3]'],
     ['let x = item in ranks()', 'true'],
     ['if item not in list { }', 'false'],
-    ['let x = [v for v in list if v in list]', 'true'],
+    ['let x = [v for v in list if item in list]', 'true'],
     ['let x = diameter()', '2'],
     ['let x = enumerate(list)', '[(0, 4), (1, 2), (2, 3)]'],
     ['let x = argsort(list)', '[1, 2, 0]'],

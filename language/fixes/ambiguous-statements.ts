@@ -1,0 +1,99 @@
+/**
+ * Finds statements with a sign that is valid here, but has another meaning in Python: `^`, `//` and `3 %`. Fixing their
+ * other Python spellings would remove the last error from a wrong formula, so those fixes are only suggestions.
+ */
+import type { TextDocument } from 'langium';
+import type { Diagnostic } from 'vscode-languageserver';
+import { GIVEN_NAMES } from '../../runtime/bodies/methods/given-names.ts';
+import type { Span } from '../semantics/span.ts';
+import { declarationSpan } from '../syntax/first-words.ts';
+import { LEXEME } from '../syntax/lexemes.ts';
+import { beginsWithOperand, type LooseStatement, looseStatements } from '../syntax/loose-statements.ts';
+import { hidesCode, isInNetworkCode } from '../syntax/python-habits.ts';
+import type { DiagnosticData } from '../validator.ts';
+
+export interface AmbiguousStatement extends Span {
+  /** What the user must check. */
+  readonly caveat: string;
+}
+
+const CARET = 'note that `^` is a power, and the exclusive or is `xor`';
+const SLASHES = 'note that `//` begins a comment, and integer division is `div`';
+const PERCENT = 'note that `%` after a number is a percentage';
+
+/** Turns the safe fixes of spellings in ambiguous statements into suggestions, and adds the reason to their hints. */
+export function withAmbiguousFixes(diagnostics: readonly Diagnostic[], document: TextDocument): readonly Diagnostic[] {
+  const candidates = new Set(diagnostics.filter((diagnostic) => isSafeSpellingFix(diagnostic, document)));
+  if (candidates.size === 0) return diagnostics;
+  const text = document.getText();
+  const offsets = [...candidates].map(({ range }) => document.offsetAt(range.start));
+  const [start] = declarationSpan(text, Math.min(...offsets));
+  const [, end] = declarationSpan(text, Math.max(...offsets));
+  const statements = ambiguousStatements(text, start, end);
+  return diagnostics.map((diagnostic) => {
+    const span = { start: document.offsetAt(diagnostic.range.start), end: document.offsetAt(diagnostic.range.end) };
+    const statement = candidates.has(diagnostic) && statements.find((one) => overlaps(one, span));
+    if (!statement) return diagnostic;
+    const data = diagnostic.data as DiagnosticData;
+    const hint = data.hint ? `${data.hint}; ${statement.caveat}` : statement.caveat;
+    const fixes = data.fixes.map(({ isCertain, ...fix }) =>
+      isCertain ? { ...fix, isLikely: true, isAmbiguous: true } : fix,
+    );
+    return { ...diagnostic, message: `${diagnostic.message}; ${statement.caveat}`, data: { ...data, hint, fixes } };
+  });
+}
+
+/** Units, and characters such as `≤`, do not suggest that a statement comes from Python. */
+function isSafeSpellingFix({ code, data, range }: Diagnostic, document: TextDocument): boolean {
+  const isSafe = (data as DiagnosticData | undefined)?.fixes?.[0]?.isCertain === true;
+  return isSafe && !String(code).startsWith('unit/') && /^[ -~]/.test(document.getText(range));
+}
+
+export const overlaps = (a: Span, b: Span): boolean => a.start < b.end && b.start < a.end;
+
+export function ambiguousStatements(text: string, start = 0, end = text.length): AmbiguousStatement[] {
+  const statements = looseStatements(text, start, end);
+  // Where ranks are computed, a Python spelling anywhere in the declaration suggests that `r ^ d` is not a power.
+  const declarations = statements
+    .filter((statement) => mayComputePartner(statement) && isInNetworkCode(text, statement.end))
+    .map((statement) => declarationSpan(text, statement.start));
+  return statements.flatMap((statement) => {
+    const isNearCaret = declarations.some(([first, last]) => first <= statement.start && statement.start < last);
+    const caveat = isNearCaret ? CARET : caveatOf(statement, text);
+    return caveat ? [{ start: statement.start, end: statement.end, caveat }] : [];
+  });
+}
+
+const has = ({ tokens }: LooseStatement, sign: string): boolean => tokens.some(({ text }) => text === sign);
+
+/** `r ^ 1` and `r ^ d`, but not the usual powers `2 ^ k`, `v ^ 2` and `v ^ 0.5`. */
+const mayComputePartner = ({ tokens }: LooseStatement): boolean =>
+  tokens.some(
+    (base, i) =>
+      tokens[i + 1]?.text === '^' && !/^\d/.test(base.text) && !/^(?:2|-|\d+\..*)$/.test(tokens[i + 2]?.text),
+  );
+
+function caveatOf(statement: LooseStatement, text: string): string | undefined {
+  if (has(statement, '^') && !has(statement, 'xor')) return CARET;
+  for (const comment of statement.comments.filter((one) => one.text.startsWith('//'))) {
+    const rest = comment.text.slice(2);
+    // A comment that hides a closing bracket can only be a division, but the hidden text may be ambiguous.
+    const caveat = hidesCode(rest) ? ambiguousStatements(rest)[0]?.caveat : mayBeDivisor(rest, text) && SLASHES;
+    if (caveat) return caveat;
+  }
+  const { tokens } = statement;
+  const hasRemainder = tokens.some((token, i) => /^\d.*%$/.test(token.text) && mayFollowRemainder(tokens[i + 1]?.text));
+  return hasRemainder ? PERCENT : undefined;
+}
+
+const mayFollowRemainder = (word = ''): boolean =>
+  /^[-+(\w]/.test(word) && !/^(?:and|or|if|then|else|for|in|by|every|within|where|significantly|log)$/.test(word);
+
+/** A comment that begins with an unknown word, such as `// decay`, is no divisor. */
+function mayBeDivisor(comment: string, text: string): boolean {
+  if (!beginsWithOperand(comment)) return false;
+  const name = /^\s*([A-Za-z_]\w*)\b(?![(.])/.exec(comment)?.[1];
+  if (name === undefined || name === 'n' || name.includes('_')) return true;
+  const isGiven = Object.values(GIVEN_NAMES).some((names) => names.some((given) => given.name === name));
+  return isGiven || new RegExp(`\\b${name}\\b`).test(text.replace(LEXEME, ''));
+}
