@@ -1,19 +1,42 @@
 /** Expands the folders among the arguments of `check`, `format` and `test` into their `.syncline` files. */
-import { readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
+import { closeSync, type Dirent, openSync, readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
 import path from 'node:path';
-import { UsageError } from '../driver/environment.ts';
+import { type Environment, type ExitCode, UsageError } from '../driver/environment.ts';
 import { INPUT } from '../driver/load-file.ts';
+import { plainText } from '../driver/plain-text.ts';
+import { notRead } from '../driver/system-errors.ts';
 import { isSynclineFile } from '../language/syncline-files.ts';
+import { worse } from './exit-code-of.ts';
 
 /** Installed packages, including Syncline itself, contain templates and examples. */
 const PACKAGE_FOLDERS = ['node_modules', 'site-packages'];
+
+/** Runs a command on the files that can be read. Unreadable folders and files are reported, and give exit code 2. */
+export async function withFiles(
+  paths: readonly string[],
+  { cwd, stderr }: Pick<Environment, 'cwd' | 'stderr'>,
+  command: (files: readonly string[]) => Promise<ExitCode>,
+): Promise<ExitCode> {
+  let code: ExitCode = 0;
+  const files = findFiles(paths, cwd, ({ message }) => {
+    stderr.write(`error: ${plainText(message)}\n`);
+    code = 2;
+  });
+  return worse(code, await command(files));
+}
+
+type OnUnreadable = (error: UsageError) => void;
+
+const fail: OnUnreadable = (error) => {
+  throw error;
+};
 
 /**
  * Without `paths`, searches the working directory. A named file or folder is never skipped, and a search adds no file
  * twice.
  * @throws UsageError if there is no file.
  */
-export function findFiles(paths: readonly string[], cwd: string): readonly string[] {
+export function findFiles(paths: readonly string[], cwd: string, onUnreadable = fail): readonly string[] {
   const named = paths.length > 0 ? paths : ['.'];
   const folders = named.filter((name) => name !== INPUT && targetOf(name, cwd)?.isDirectory());
   if (folders.length === 0) return named;
@@ -26,22 +49,42 @@ export function findFiles(paths: readonly string[], cwd: string): readonly strin
     seen.add(realPath);
     return !wasSeen;
   }
-  const files = named.flatMap((name) => (folders.includes(name) ? filesBelow(name, cwd).filter(isNew) : name));
+  const files = named.flatMap((name) =>
+    folders.includes(name) ? filesBelow(name, cwd, onUnreadable).filter(isNew) : name,
+  );
   if (files.length > 0) return files;
   const places = paths.length > 0 ? paths.map((name) => `\`${name}\``).join(', ') : 'the current folder';
   throw new UsageError(`there is no .syncline file in ${places}`);
 }
 
 /** Sorted by name. Symbolic links to folders are not followed, because they can form cycles. */
-function filesBelow(folder: string, cwd: string): string[] {
-  return readdirSync(path.resolve(cwd, folder), { withFileTypes: true })
+function filesBelow(folder: string, cwd: string, onUnreadable: OnUnreadable): string[] {
+  let entries: Dirent[];
+  try {
+    entries = readdirSync(path.resolve(cwd, folder), { withFileTypes: true });
+  } catch (error) {
+    onUnreadable(notRead(`the folder \`${folder}\``, error));
+    return [];
+  }
+  return entries
     .filter(({ name }) => !name.startsWith('.') && !PACKAGE_FOLDERS.includes(name))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .flatMap((entry) => {
       const child = path.join(folder, entry.name);
-      if (entry.isDirectory()) return filesBelow(child, cwd);
-      return isSynclineFile(child) && targetOf(child, cwd)?.isFile() ? [child] : [];
+      if (entry.isDirectory()) return filesBelow(child, cwd, onUnreadable);
+      const isSource = isSynclineFile(child) && (entry.isFile() || targetOf(child, cwd)?.isFile());
+      return isSource && isReadable(child, cwd, onUnreadable) ? [child] : [];
     });
+}
+
+function isReadable(file: string, cwd: string, onUnreadable: OnUnreadable): boolean {
+  try {
+    closeSync(openSync(path.resolve(cwd, file), 'r'));
+    return true;
+  } catch (error) {
+    onUnreadable(notRead(`\`${file}\``, error));
+    return false;
+  }
 }
 
 /** `undefined` if the path cannot be reached; the command reports the reason when it reads a named file. */

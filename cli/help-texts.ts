@@ -26,25 +26,30 @@ to folders. Exits with 2 if no file is found.`;
 const CHECK = `${FOLDERS}
 
 Formats:
-  text   file:line:column: error[code]: message, and a hint below
-  json   one array of issues, including the editor's quick fixes
+  text   file:line:column: error[code]: message, with the hint and any safe fix below
+  json   one array of issues, including the quick fixes, each marked as safe or as a suggestion
   sarif  SARIF 2.1.0, for code scanning services
   github inline annotations, for GitHub Actions
 
-Exits with 1 on an error, not on a warning. If the plugins of one project cannot be loaded, checks the files of
-the other projects and exits with 2.
+\`--fix\` applies safe fixes until none is left, and formats the changed lines. It never applies a suggestion, such as the
+fix of a typo. With - as the file, the fixed text goes to standard output, and the issues go to standard error.
+
+Exits with 1 if an error remains or \`--diff\` prints a change, but not on a warning. If a folder cannot be read, a file
+cannot be written, or the plugins of one project cannot be loaded, checks the other files and exits with 2.
 
 Examples:
   $ syncline check examples/*.syncline
+  $ syncline check --fix mine.syncline
   $ syncline check --format json mine.syncline
   $ syncline check --format sarif examples/*.syncline > syncline.sarif`;
 
 const FORMAT = `${FOLDERS}
 
-Only white space changes. A file keeps its encoding, line ends and permissions, and a file with syntax errors is left
+Only white space changes. A file keeps its encoding, line ends and mode, and a file with syntax errors is left
 untouched. With - as the file, the formatted text goes to standard output.
 
-Exits with 1 if a file has syntax errors or, with --check, would change. Exits with 2 if a file cannot be read or written.
+Exits with 1 if a file has syntax errors or, with --check or --diff, would change. Exits with 2 if a file or folder cannot
+be read or written.
 
 Examples:
   $ syncline format mine.syncline
@@ -124,6 +129,7 @@ Each claim is a test case. Failed points, crashed runs and files with errors als
 \`--reseed N\` repeats random experiments and searches with N further, disjoint sets of seeds. Each claim then says
 "holds in k of N + 1", and fails unless it holds in all. Deterministic experiments run once.
 ${SWEEP}
+Among several files, \`--set\` applies to those that declare the name.
 
 Exits with 1 if a claim or a point fails, or a file has errors.
 

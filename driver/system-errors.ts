@@ -35,6 +35,11 @@ export function notWritten(place: string, error: unknown): UsageError | TryAgain
   return failure(code, `${place} cannot be written to: ${REASONS[code] ?? message}`);
 }
 
+export function notRead(place: string, error: unknown): UsageError {
+  const { code = '', message } = error as NodeJS.ErrnoException;
+  return new UsageError(`${place} cannot be read: ${REASONS[code] ?? message}`);
+}
+
 /** Any other error of the system, as the system words it. */
 export const failureOf = ({ code = '', message }: NodeJS.ErrnoException): UsageError | TryAgainError =>
   failure(code, message);

@@ -1,10 +1,10 @@
-/** Leaves only the quick fixes that work, for output that has them: JSON, SARIF and the library. */
+/** Leaves only the quick fixes that work, for `check` and the library. */
 import { rangeOf, workingFixes } from '../language/fixes/working-fixes.ts';
 import type { Environment } from './environment.ts';
 import { addressOf, type LoadedFile, type LoadedIssue } from './load-file.ts';
 import { modelsOf } from './with-torch.ts';
 
-/** Each trial checks the whole file. Further issues keep only fixes that are certain. */
+/** Each trial checks the whole file. Further issues keep only their safe fixes. */
 const MOST_TRIED_ISSUES = 40;
 
 export async function withTriedFixes(loaded: LoadedFile, environment: Environment): Promise<LoadedFile> {
@@ -20,9 +20,8 @@ export async function withTriedFixes(loaded: LoadedFile, environment: Environmen
   for (const { fixes = [], ...issue } of loaded.issues) {
     const range = rangeOf(issue.place);
     const edited = fixes.map((fix) => ({
+      ...fix,
       fix,
-      isCertain: fix.isCertain,
-      isLikely: fix.isLikely,
       edits: [{ range, newText: fix.replacement }],
     }));
     const working =

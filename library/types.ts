@@ -59,7 +59,12 @@ export interface FoundIssue {
   readonly code: string;
   readonly message: string;
   readonly hint?: string;
-  readonly fixes?: readonly { readonly title: string; readonly replacement: string }[];
+  readonly fixes?: readonly {
+    readonly title: string;
+    readonly replacement: string;
+    /** Only a safe fix can be applied without review. */
+    readonly applicability: 'safe' | 'suggestion';
+  }[];
 }
 
 /**

@@ -1,52 +1,78 @@
-/** `syncline check`: reports issues of files without running them. */
+/** `syncline check`: reports issues of files without running them, and can apply their safe fixes. */
 import { count } from '../../driver/count.ts';
-import type { Environment, ExitCode } from '../../driver/environment.ts';
+import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
 import { annotationsOf, formatIssues, hasErrors, issuesAsJson } from '../../driver/format-issues.ts';
-import { type LoadedFile, loadFile } from '../../driver/load-file.ts';
+import { INPUT, type LoadedFile, loadFile } from '../../driver/load-file.ts';
 import { withTriedFixes } from '../../driver/with-tried-fixes.ts';
+import { type FixedFiles, fixFiles } from '../fix-files.ts';
 import { loadProjects, uncheckedFile } from '../load-projects.ts';
 import { formatSarif } from '../print/format-sarif.ts';
 import { repositoryPath } from '../print/repository-path.ts';
 
 export interface CheckOptions {
   readonly format: 'text' | 'json' | 'sarif' | 'github';
+  /** Applies the safe fixes, and reports the remaining issues. */
+  readonly fix?: boolean;
+  /** Prints the changes of `fix`, and writes nothing. */
+  readonly diff?: boolean;
   /** Values of `--plugin`. */
   readonly plugin?: readonly string[];
 }
 
-/** Returns 1 if a file has an error, 2 if its plugins cannot be loaded; warnings do not matter. */
+/**
+ * Returns 1 if a file has an error or `--diff` has a change, and 2 if a file cannot be written or its plugins cannot be
+ * loaded. Warnings do not matter.
+ */
 export async function check(
   files: readonly string[],
-  { format, plugin = [] }: CheckOptions,
+  { format, fix = false, diff = false, plugin = [] }: CheckOptions,
   environment: Environment,
 ): Promise<ExitCode> {
-  const { stdout, stderr, colors, version } = environment;
+  const { stdout, stderr } = environment;
+  const printsText = fix && !diff && files.includes(INPUT);
+  if (printsText && files.length > 1) throw new UsageError('standard input cannot be fixed together with files');
+  if (diff && format !== 'text') throw new UsageError(`\`--diff\` cannot be combined with \`--format ${format}\``);
   const environments = await loadProjects(environment, plugin, files);
-  const loaded = [];
+  const fixed = fix || diff ? await fixFiles(files, environments, diff ? 'diff' : 'write', environment) : undefined;
+  const loaded: LoadedFile[] = [];
+  const isStructured = format === 'json' || format === 'sarif';
   for (const [index, file] of files.entries()) {
     const own = environments[index];
     if (!own) {
       loaded.push(uncheckedFile(file));
       continue;
     }
-    const one = await loadFile(file, own);
-    loaded.push(format === 'json' || format === 'sarif' ? await withTriedFixes(one, own) : one);
+    const one = fixed?.loaded[index] ?? (await loadFile(file, own));
+    loaded.push(await withTriedFixes(isStructured ? one : withoutSuggestions(one), own));
   }
-  const inRepository = (one: LoadedFile): LoadedFile => ({ ...one, file: repositoryPath(one.file, environment) });
 
-  if (format === 'json') {
-    stdout.write(`${JSON.stringify(loaded.flatMap(issuesAsJson), null, 2)}\n`);
-  } else if (format === 'sarif') {
-    stdout.write(formatSarif(loaded.map(inRepository), version));
-  } else {
-    const write = (file: LoadedFile): string =>
-      format === 'github' ? annotationsOf(inRepository(file)) : formatIssues(file, colors);
-    stdout.write(loaded.map(write).join(''));
-    const severities = loaded.flatMap(({ issues }) => issues.map(({ severity }) => severity));
-    const nErrors = severities.filter((severity) => severity === 'error').length;
-    const nWarnings = severities.filter((severity) => severity === 'warning').length;
-    stderr.write(`${count(files.length, 'file')}: ${count(nErrors, 'error')}, ${count(nWarnings, 'warning')}\n`);
-  }
-  if (environments.includes(undefined)) return 2;
-  return loaded.some(hasErrors) ? 1 : 0;
+  if (!diff) (printsText ? stderr : stdout).write(formatFiles(loaded, format, environment));
+  if (!isStructured) stderr.write(`${summaryOf(loaded, fixed, diff)}\n`);
+  if (environments.includes(undefined) || fixed?.hasFailed) return 2;
+  return loaded.some(hasErrors) || (diff && fixed?.nFixes) ? 1 : 0;
+}
+
+/** As text, the hints state the suggestions, so these need no trial. */
+function withoutSuggestions(file: LoadedFile): LoadedFile {
+  const issues = file.issues.map((issue) => ({ ...issue, fixes: issue.fixes?.filter(({ isCertain }) => isCertain) }));
+  return { ...file, issues };
+}
+
+function formatFiles(loaded: readonly LoadedFile[], format: CheckOptions['format'], environment: Environment): string {
+  if (format === 'json') return `${JSON.stringify(loaded.flatMap(issuesAsJson), null, 2)}\n`;
+  if (format === 'text')
+    return loaded.map((one) => formatIssues(one, environment.colors, { showsFixes: true })).join('');
+  const inRepository = loaded.map((one) => ({ ...one, file: repositoryPath(one.file, environment) }));
+  return format === 'sarif' ? formatSarif(inRepository, environment.version) : inRepository.map(annotationsOf).join('');
+}
+
+function summaryOf(loaded: readonly LoadedFile[], fixed: FixedFiles | undefined, isDiff: boolean): string {
+  const issues = loaded.flatMap((file) => file.issues);
+  const nErrors = issues.filter(({ severity }) => severity === 'error').length;
+  const nWarnings = issues.filter(({ severity }) => severity === 'warning').length;
+  const nFixable = issues.filter(({ fixes }) => fixes?.[0]?.isCertain).length;
+  const files = count(loaded.length, 'file');
+  const found = `${count(nErrors, 'error')}, ${count(nWarnings, 'warning')}`;
+  if (fixed) return `${files}: ${fixed.nFixes} ${isDiff ? 'would be fixed' : 'fixed'}, leaving ${found}`;
+  return `${files}: ${found}${nFixable > 0 ? `; ${nFixable} fixable with \`--fix\`` : ''}`;
 }

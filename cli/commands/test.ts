@@ -2,12 +2,13 @@
 
 import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
 import { formatIssues } from '../../driver/format-issues.ts';
-import { type LoadedFile, loadFile } from '../../driver/load-file.ts';
+import { INPUT, type LoadedFile, loadFile } from '../../driver/load-file.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
 import { runReseeded } from '../../driver/reseed.ts';
 import { type RunOutcome, runOne } from '../../driver/run-one.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';
 import { withoutUnusableModels } from '../../driver/with-torch.ts';
+import { type Setting, UnknownSettingError } from '../../language/override.ts';
 import { exitCodeOf, worse } from '../exit-code-of.ts';
 import { loadProjects, uncheckedFile } from '../load-projects.ts';
 import { createGithubReporter } from '../reporters/github.ts';
@@ -16,6 +17,7 @@ import { createJunitReporter } from '../reporters/junit.ts';
 import type { Reporter, Tally } from '../reporters/reporter.ts';
 import { createSpecReporter } from '../reporters/spec.ts';
 import { createTapReporter } from '../reporters/tap.ts';
+import { readSource } from '../source-file.ts';
 import { withRunner } from '../with-runner.ts';
 
 export const REPORTERS: Readonly<Record<string, (environment: Environment) => Reporter>> = {
@@ -45,14 +47,10 @@ export async function test(
   environment: Environment,
 ): Promise<ExitCode> {
   const environments = await loadProjects(environment, plugin, files);
-  const loaded: LoadedFile[] = [];
-  for (const [index, file] of files.entries()) {
-    const own = environments[index];
-    loaded.push(own ? withoutUnusableModels(await loadFile(file, own, set)) : uncheckedFile(file));
-  }
+  const loaded = await loadFiles(files, environments, set, environment);
   const reporter = REPORTERS[kind](environment);
-  const preparedOf = ({ planned, reducedAxes }: LoadedFile, { catalog }: Environment) => {
-    const options = { ...sweep, isChanged: set.length > 0, reducedAxes };
+  const preparedOf = ({ planned, reducedAxes, isOverridden }: LoadedFile, { catalog }: Environment) => {
+    const options = { ...sweep, isChanged: isOverridden === true, reducedAxes };
     return planned ? prepareRuns(planned, planned.plan.experiments, options, catalog) : [];
   };
   let code: ExitCode = loaded.every(({ planned, isPartial }) => planned && !isPartial) ? 0 : 1;
@@ -87,6 +85,58 @@ export async function test(
   if (loaded.every(({ planned }) => planned?.plan.experiments.length === 0))
     throw new UsageError(`there is no experiment in ${loaded.map(({ file }) => `\`${file}\``).join(', ')}`);
   return code;
+}
+
+/**
+ * Among several files, each gets the settings whose names it declares.
+ * @throws UsageError for a setting that no file with experiments declares.
+ */
+async function loadFiles(
+  files: readonly string[],
+  environments: readonly (Environment | undefined)[],
+  settings: readonly Setting[],
+  { stderr }: Environment,
+): Promise<LoadedFile[]> {
+  const loaded: LoadedFile[] = [];
+  const unused = new Set(settings);
+  const notes: string[] = [];
+  for (const [index, file] of files.entries()) {
+    const own = environments[index];
+    if (!own) {
+      loaded.push(uncheckedFile(file));
+      continue;
+    }
+    const declared = files.length > 1 && file !== INPUT ? await declaredSettings(file, settings, own) : settings;
+    const one = await loadFile(file, own, declared);
+    loaded.push(withoutUnusableModels(one));
+    if (one.planned?.plan.experiments.length === 0) continue;
+    for (const setting of settings) {
+      if (declared.includes(setting)) unused.delete(setting);
+      else notes.push(`note: \`${file}\` does not declare \`${setting.name}\`, and is tested without this setting\n`);
+    }
+  }
+  const [missing] = unused;
+  if (missing) throw new UsageError(`no file with an experiment declares a constant or an axis \`${missing.name}\``);
+  stderr.write(notes.join(''));
+  return loaded;
+}
+
+async function declaredSettings(
+  file: string,
+  settings: readonly Setting[],
+  environment: Environment,
+): Promise<Setting[]> {
+  if (settings.length === 0) return [];
+  const { text } = await readSource(file, environment);
+  return settings.filter((setting) => {
+    try {
+      environment.override(text, [setting]);
+      return true;
+    } catch (error) {
+      // Loading the file reports the other errors.
+      return !(error instanceof UnknownSettingError);
+    }
+  });
 }
 
 /** Undecided claims do not change the exit code: they belong to a run that did not finish, which changes it. */

@@ -1,8 +1,9 @@
 /** `check` and `test` with folders. */
 import assert from 'node:assert/strict';
-import { symlinkSync } from 'node:fs';
+import { chmodSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
-import { findFiles } from '../../cli/find-files.ts';
+import { PassThrough } from 'node:stream';
+import { findFiles, withFiles } from '../../cli/find-files.ts';
 import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
@@ -18,6 +19,7 @@ const FILES = {
   'venv/lib/site-packages/e.syncline': '?',
   'notes/a.txt': '?',
 };
+const NOBODY = 65534;
 const FOUND = Object.keys(FILES).slice(0, 3).map(path.normalize);
 
 describe('folders on the command line', () => {
@@ -32,6 +34,42 @@ describe('folders on the command line', () => {
       assert.deepEqual(findFiles(['a.syncline', 'deep', '.'], cwd), FOUND);
       assert.deepEqual(findFiles(['.hidden', '-'], cwd), [path.normalize('.hidden/c.syncline'), '-']);
     }));
+
+  it('are reported if they are unreadable, without stopping the others', function () {
+    if (!process.seteuid) this.skip();
+    return inFolder(FILES, async ({ path: cwd }) => {
+      const locked = path.join(cwd, 'deep/er');
+      const stderr = new PassThrough({ encoding: 'utf8' });
+      const isRoot = process.geteuid?.() === 0;
+      chmodSync(cwd, 0o755);
+      chmodSync(locked, 0);
+      // Root can read everything. The search is synchronous, so nothing else runs as the other user.
+      if (isRoot) process.seteuid?.(NOBODY);
+      const code = withFiles([], { cwd, stderr }, async (files) => {
+        assert.deepEqual(files, ['a.syncline', 'deep/shared.syncline']);
+        return 0;
+      });
+      if (isRoot) process.seteuid?.(0);
+      chmodSync(locked, 0o755);
+      assert.equal(await code, 2);
+      assert.equal(stderr.read(), 'error: the folder `deep/er` cannot be read: permission denied\n');
+    });
+  });
+
+  itLong('pass `--set` to the files that declare its name', () => {
+    const files = {
+      'a.syncline': `import "./lib.syncline"\nlet k = 0\n${claiming('loss < k * rate')}`,
+      'b.syncline': claiming('loss < 0.1'),
+      'lib.syncline': 'let rate = 1\n',
+    };
+    return inFolder(files, async ({ call }) => {
+      const { code, stderr } = await call(['test', '--set', 'k=3']);
+      assert.equal(code, 0, stderr);
+      assert.deepEqual(stderr.match(/note: \S+/g), ['note: `b.syncline`']);
+      // A setting does not reach the importers of a file.
+      assert.equal((await call(['test', '--set', 'rate=3'])).code, 2);
+    });
+  });
 
   it('must contain a file', () =>
     inFolder(FILES, async ({ call }) => {

@@ -32,11 +32,14 @@ export const temporaryNameOf = (file: string): string => `${file}.${randomUUID()
 /** The name of the process is missing in files of version 0.2.0. */
 const NAME = /\.?[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}(?:\.([\w-]+~\d+))?\.tmp$/;
 
-/** Deletes the files of ended processes in a folder, which may be missing. */
-export function clearTemporaryFiles(folder: string): void {
+/**
+ * Deletes the files of ended processes in a folder, which may be missing. In a folder that `isShared` with other
+ * programs, files without the name of a process stay.
+ */
+export function clearTemporaryFiles(folder: string, { isShared = false } = {}): void {
   for (const name of namesIn(folder)) {
     const found = NAME.exec(name);
-    if (!found) continue;
+    if (!found || (isShared && found[1] === undefined)) continue;
     const file = path.join(folder, name);
     try {
       if (found[1] === undefined || (hasEnded(found[1]) ?? isOld(file))) rmSync(file, { force: true });

@@ -1,0 +1,23 @@
+/** The change of a file as a unified diff, which `patch -p0` applies to a UTF-8 file. */
+import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
+import pc from 'picocolors';
+import { plainText } from '../../driver/plain-text.ts';
+import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
+import type { SourceFile } from '../source-file.ts';
+
+const BYTE_ORDER_MARK = '\uFEFF';
+
+/** Empty if nothing changes. */
+export function formatDiff({ file, bytes, text }: SourceFile, changed: string, colors: boolean): string {
+  if (changed === text) return '';
+  const mark = Buffer.from(BYTE_ORDER_MARK).equals(bytes.subarray(0, 3)) ? BYTE_ORDER_MARK : '';
+  const name = withSlashes(file);
+  // `patch` reads a name with blanks only if a tab follows it.
+  const header = name.includes(' ') ? '' : undefined;
+  const options = { context: 3, headerOptions: FILE_HEADERS_ONLY };
+  const patch = createTwoFilesPatch(name, name, mark + text, mark + changed, header, header, options);
+  if (!colors) return patch;
+  const { red, green, cyan } = pc.createColors(true);
+  const paint: Readonly<Record<string, (line: string) => string>> = { '-': red, '+': green, '@': cyan };
+  return patch.replace(/.+/g, (line) => (paint[line[0]] ?? String)(plainText(line)));
+}
