@@ -58,7 +58,11 @@ export function issuesAsJson({ file, issues }: LoadedFile) {
   }));
 }
 
-function fixAsJson({ isAmbiguous: _, ...fix }: Fix): Fix & { readonly applicability: 'safe' | 'suggestion' } {
+function fixAsJson({
+  isAmbiguous: _,
+  copiesArguments: __,
+  ...fix
+}: Fix): Fix & { readonly applicability: 'safe' | 'suggestion' } {
   return { ...fix, applicability: fix.isCertain ? 'safe' : 'suggestion' };
 }
 

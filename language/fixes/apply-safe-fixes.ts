@@ -89,7 +89,7 @@ async function workingEdits(text: string, candidates: readonly SafeEdit[], issue
 
 async function worksAlone(text: string, edit: SafeEdit, issuesOf: IssuesOf): Promise<boolean> {
   const range = rangeOf(edit.issue.place);
-  const fix = { isCertain: true, edits: [{ range, newText: edit.text }] };
+  const fix = { ...edit.issue.fixes?.[0], isCertain: true, edits: [{ range, newText: edit.text }] };
   return (await workingFixes(text, { code: edit.issue.code, range }, [fix], issuesOf)).length > 0;
 }
 

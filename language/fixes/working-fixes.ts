@@ -7,7 +7,7 @@ import type { Place } from '../../runtime/api/plan.ts';
 import type { PlacedIssue } from '../analyze.ts';
 import { isTypoOf } from '../semantics/names/nearest.ts';
 
-export interface TriedFix extends Pick<Fix, 'isCertain' | 'isAmbiguous' | 'isLikely'> {
+export interface TriedFix extends Pick<Fix, 'isCertain' | 'isAmbiguous' | 'isLikely' | 'copiesArguments'> {
   readonly edits: readonly TextEdit[];
   /** Whether it moves text that could not be checked at its old place. */
   readonly movesText?: boolean;
@@ -66,6 +66,7 @@ export async function workingFixes<F extends TriedFix>(
       (code === 'syntax' && !hasLikelyFix && !isExact) ||
       // An exact fix can copy text that has a second mistake, as in `g ** 2 if c else g`.
       (isWritten(start) &&
+        !(fix.copiesArguments && start > target && code !== 'syntax') &&
         !(fix.movesText && hasLikelyFix) &&
         !(isExact && hasLikelyFix && start > target) &&
         (code === issue.code || OF_WRONG_TEXT.test(code)));

@@ -18,9 +18,10 @@ export interface Allowed {
 /** Codes separated by commas; a reason may follow. Other comments that start with `allow` are prose. */
 const DIRECTIVE = /^\/\/\s*allow\s+([a-z][\w-]*\/[\w-]+(?:\s*,\s*[a-z][\w-]*\/[\w-]+)*)(?![\w/-])/;
 
-export function allowancesIn(text: string): readonly Allowed[] {
+export function allowancesIn(source: string): readonly Allowed[] {
   // Most files have no such comment; this check is much faster than the search.
-  if (!/\/\/\s*allow\s/.test(text)) return [];
+  if (!/\/\/\s*allow\s/.test(source)) return [];
+  const text = source.replace(/\r(?!\n)/g, '\n');
   const lines = codeLines(text);
   const lineAt = lineCounter(text);
   const found: Allowed[] = [];

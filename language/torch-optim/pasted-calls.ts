@@ -17,9 +17,8 @@ import type { Refusal } from './torch-class.ts';
 import { type Translation, translateCall } from './translate-call.ts';
 
 const CLASSES = { ...OPTIMIZERS, ...SCHEDULERS };
-const CLASS_NAMES = Object.keys(CLASSES).join('|');
-const ANY_CALL = new RegExp(`\\b(?:${CLASS_NAMES})\\s*\\(`);
-const CALLEE = new RegExp(`^(?:(?:torch\\.)?optim\\.)?(?:lr_scheduler\\.)?(${CLASS_NAMES})$`);
+const CLASS_NAMES = Object.keys(CLASSES);
+const ANY_CALL = new RegExp(`\\b(?:${CLASS_NAMES.join('|')})\\s*\\(|\\boptim\\.|\\.parameters\\(`);
 
 const COUNTS_STEPS = 'counts steps, not epochs';
 /** For Python's variable `optimizer`, which is a keyword here. */
@@ -44,12 +43,12 @@ export function pastedCalls(document: LangiumDocument, errors: readonly Span[], 
   const found: MarkedIssue[] = [];
   for (const call of source.calls) {
     const { callee, start, end } = call;
-    const name = CALLEE.exec(callee)?.[1];
+    const name = classOf(call);
     if (name === undefined || bare[start] === ' ' || start < (found.at(-1)?.end ?? 0)) continue;
-    if (isDeclared(callee) || catalog.kinds.some((kind) => kind.name === callee)) continue;
+    if (isDeclared(callee) || (callee === name && catalog.kinds.some((kind) => kind.name === name))) continue;
     const before = lineBefore(text, start);
     // The optimizers of plans are other kinds, without these parameters.
-    if (/^\s*pretrain\b/.test(before)) continue;
+    if (source.calls.some((outer) => contains(outer, call) && catalog.find('division', outer.callee))) continue;
     const lineStart = start - before.length;
     const lineEnd = end + text.slice(end).search(/$/m);
     if (!errors.some((error) => error.start <= lineEnd && error.end > lineStart)) continue;
@@ -60,6 +59,15 @@ export function pastedCalls(document: LangiumDocument, errors: readonly Span[], 
   }
   return found;
 }
+
+/** The case of the name may differ if the module or `model.parameters()` shows that PyTorch is meant. */
+function classOf({ callee, args }: ScannedCall): string | undefined {
+  const name = callee.replace(/^(?:(?:torch\.)?optim\.)?(?:lr_scheduler\.)?/, '');
+  const isOfTorch = name !== callee || args[0]?.value.endsWith('.parameters()');
+  return CLASS_NAMES.find((one) => one === name || (isOfTorch && one.toLowerCase() === name.toLowerCase()));
+}
+
+const contains = (outer: Span, inner: Span): boolean => outer.start < inner.start && inner.end < outer.end;
 
 const DECLARATION = /\b(?:let|vary|search|for|fn|optimizer|schedule)[ \t]+(\w+|\([\w, ]*\))/g;
 const PARAMETER = /\b(\w+): *(?:real|positive|fraction|count|optimizer|schedule)\b/g;
@@ -87,6 +95,7 @@ function issueOf(name: string, call: ScannedCall, prefix: string, source: Source
       hasComments ? prefix + printWithComments(translation, call, source.text) : line,
       caveats.length === 0,
     ),
+    copiesArguments: true,
     title: `Replace by ${code(line)}${isScheduler ? `, which ${COUNTS_STEPS}` : ''}`,
   };
   const message = `${code(name)} is ${isScheduler ? 'a scheduler' : 'an optimizer'} of PyTorch`;
@@ -124,7 +133,7 @@ function weightsOf({ args }: ScannedCall, source: Source): ScannedArgument | und
   const [first] = args;
   if (!first || first.name !== undefined) return args.find(({ name }) => name === 'params');
   if (/^\[|parameters\(/.test(first.value)) return first;
-  const isRate = isValue(first.value, source) || /(?:\b|_)(?:lr|rate)\b/i.test(first.value);
+  const isRate = isValue(first.value, source) || /^[^(]*(?:\b|_)(?:lr|rate)\b/i.test(first.value);
   return isRate ? undefined : first;
 }
 
@@ -133,18 +142,18 @@ function optimizerOf({ args }: ScannedCall, source: Source): ScannedArgument | u
   const [first] = args;
   if (!first || first.name !== undefined) return args.find(({ name }) => name === 'optimizer');
   const isOptimizer = /opt/i.test(first.value) || callsDeclaredAs(first.value, source).length > 0;
-  return isOptimizer || !isValue(first.value, source) ? first : undefined;
+  const isSetting = isValue(first.value, source) || /size|step|epoch|iter|gamma|milestone|max/i.test(first.value);
+  return isOptimizer || !isSetting ? first : undefined;
 }
 
-/** Whether an expression has a number, or a name of the file. */
+/** Whether an expression has no variables but those of the file. */
 const isValue = (value: string, { isDeclared }: Source): boolean =>
-  (value.match(/\w+/g) ?? []).some((word) => /^\d/.test(word) || isDeclared(word));
+  (value.match(/\b(?!(?:if|then|else|div|mod)\b)[a-z_]\w*\b(?!\()/gi) ?? []).every(isDeclared);
 
 /** The common learning rate of the optimizers that use a scheduler, or else of the optimizer that it names. */
 function learningRateFor(scheduler: ScannedCall, source: Source): string | undefined {
   const { calls, text } = source;
   const name = /^\s*(?:schedule|let)\s+(\w+)\s*=\s*$/.exec(lineBefore(text, scheduler.start))?.[1];
-  const contains = (outer: Span, inner: Span): boolean => outer.start < inner.start && inner.end < outer.end;
   const around = calls.filter((call) => contains(call, scheduler) && isOptimizerCall(call, source)).slice(-1);
   const users = [...around, ...calls.filter(({ args }) => args.some(({ value }) => value === name))];
   const optimizers = users.length > 0 ? users : callsDeclaredAs(optimizerOf(scheduler, source)?.value, source);
@@ -152,9 +161,9 @@ function learningRateFor(scheduler: ScannedCall, source: Source): string | undef
   return rates.size === 1 ? [...rates][0] : undefined;
 }
 
-const isOptimizerCall = ({ callee }: ScannedCall, { catalog }: Source): boolean =>
-  Object.hasOwn(OPTIMIZERS, CALLEE.exec(callee)?.[1] ?? '') ||
-  Object.keys(catalog.find('optimizer', callee)?.params ?? {})[0] === 'lr';
+const isOptimizerCall = (call: ScannedCall, { catalog }: Source): boolean =>
+  Object.hasOwn(OPTIMIZERS, classOf(call) ?? '') ||
+  Object.keys(catalog.find('optimizer', call.callee)?.params ?? {})[0] === 'lr';
 
 function rateOf(call: ScannedCall, source: Source): string | undefined {
   const weights = weightsOf(call, source);

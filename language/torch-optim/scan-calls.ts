@@ -27,8 +27,9 @@ interface Token {
 }
 
 const COMMENT = /#.*|\/\*[\s\S]*?(?:\*\/|$)|\/\/.*/;
-/** `//` between two operands, unless prose follows. */
-const FLOOR_DIVISION = /\/\/(?<=[\w)\]][ \t]*\/\/)(?=[ \t]*[\w.]+[ \t]*[,()*+\r\n]|[ \t]*\()/;
+/** `//` between two operands, unless it follows a decimal number or precedes prose. */
+const FLOOR_DIVISION =
+  /\/\/(?<=[\w)\]][ \t]*\/\/)(?<!(?:\.|e-)\d+[ \t]*\/\/)(?=[ \t]*[\w.]+[ \t]*[,()*+\r\n]|[ \t]*\()/;
 const STRING = /"[^"\\\r\n]*(?:\\.[^"\\\r\n]*)*"|'[^'\r\n]*'/;
 const WORD_OR_SIGN = /\w+(?:\.\w+)*|[=!<>]=|\S/;
 const TOKEN = new RegExp(`${FLOOR_DIVISION.source}|(${COMMENT.source})|${STRING.source}|${WORD_OR_SIGN.source}`, 'g');

@@ -43,6 +43,8 @@ export interface Fix {
   readonly isAmbiguous?: boolean;
   /** `true` if it is probably meant, so that it is offered even if it uncovers other errors. */
   readonly isLikely?: boolean;
+  /** `true` if it copies the arguments of a call, so that it is offered even if their names are not declared yet. */
+  readonly copiesArguments?: boolean;
 }
 
 /**

@@ -3,8 +3,9 @@
  * changed. No other characters are changed, which is checked at the end.
  */
 
-import type { AstNode, LangiumDocument } from 'langium';
+import type { AstNode, LangiumDocument, TextDocument } from 'langium';
 import type { Span } from '../../semantics/span.ts';
+import { allowancesIn } from '../../suppression/allow-comments.ts';
 import { childrenOf } from '../../syntax/walk-tree.ts';
 import { alignColumns } from './align.ts';
 import { furtherBreaks } from './break-lines.ts';
@@ -30,8 +31,11 @@ export function formatChanges(
   if (parseResult.lexerErrors.length > 0 || parseResult.parserErrors.length > 0) return [];
   const text = textDocument.getText();
   const { start, end } = within ?? { start: 0, end: text.length };
-  const pieces = piecesOf(parseResult.value, partAround({ start, end }, parseResult.value, text));
-  const changes = changesFor(pieces, text, breaksLines).filter((change) => change.start >= start && change.end <= end);
+  const part = partAround({ start, end }, parseResult.value, text);
+  const piecesWith = (opened: ReadonlySet<number>) =>
+    keepAllowedLines(piecesOf(parseResult.value, part, opened), textDocument);
+  const layout = fitLines(piecesWith, text, breaksLines);
+  const changes = changesFor(layout, text).filter((change) => change.start >= start && change.end <= end);
   return sameLetters(text, applyChanges(text, changes)) ? changes : [];
 }
 
@@ -68,23 +72,45 @@ export function applyChanges(text: string, changes: readonly Change[]): string {
   return result + text.slice(from);
 }
 
-/** A line that is broken has its rest on a new line, which may be too long again. */
-function gapsOf(pieces: readonly Piece[], text: string, breaksLines: boolean): readonly Gap[] {
+/** An `// allow` comment applies to one line, so that line is neither split nor joined with another. */
+function keepAllowedLines(pieces: readonly Piece[], document: TextDocument): readonly Piece[] {
+  const lines = new Set(allowancesIn(document.getText()).map(({ line }) => line));
+  if (lines.size === 0) return pieces;
+  const isAllowed = (offset: number): boolean => lines.has(document.positionAt(offset).line);
+  return pieces.map((piece, index) =>
+    index > 0 && (isAllowed(pieces[index - 1].end) || isAllowed(piece.start))
+      ? { ...piece, keepsLineBreak: true }
+      : piece,
+  );
+}
+
+interface Layout {
+  readonly pieces: readonly Piece[];
+  readonly gaps: readonly Gap[];
+}
+
+/** Each round breaks one more level of the lines that are still too long. */
+function fitLines(
+  piecesWith: (opened: ReadonlySet<number>) => readonly Piece[],
+  text: string,
+  breaksLines: boolean,
+): Layout {
   const broken = new Set<number>();
-  for (let round = 0; ; round++) {
+  const opened = new Set<number>();
+  let pieces = piecesWith(opened);
+  for (;;) {
     const gaps = alignColumns(pieces, layoutOf(pieces, text, broken), text);
-    const further = breaksLines && round < MOST_BREAKS ? furtherBreaks(pieces, gaps) : [];
-    if (further.length === 0) return gaps;
+    const further = breaksLines ? furtherBreaks(pieces, gaps, broken) : [];
+    if (further.length === 0) return { pieces, gaps };
     for (const index of further) broken.add(index);
+    const braces = further.map((index) => pieces[index - 1]).filter(({ opens }) => opens === 'inline');
+    for (const { start } of braces) opened.add(start);
+    if (braces.length > 0) pieces = piecesWith(opened);
   }
 }
 
-/** Limit for one line, because each break takes a pass over the text. */
-const MOST_BREAKS = 100;
-
-function changesFor(pieces: readonly Piece[], text: string, breaksLines: boolean): Change[] {
+function changesFor({ pieces, gaps }: Layout, text: string): Change[] {
   const eol = /\r\n|\r|\n/.exec(text)?.[0] ?? '\n';
-  const gaps = gapsOf(pieces, text, breaksLines);
   const changes: Change[] = [];
   const change = (start: number, end: number, replacement: string) => {
     const smallest = withoutCommonEnds(text, start, end, replacement);

@@ -11,7 +11,7 @@ export interface Gap {
   readonly spaces: number;
 }
 
-const INDENT = 2;
+export const INDENT = 2;
 
 /** An open bracket: the indentation of the closing one and of the lines inside. */
 interface Level {
@@ -64,7 +64,10 @@ export function layoutOf(pieces: readonly Piece[], text: string, broken: Readonl
 
 function breaksBetween(a: Piece, b: Piece, text: string, onlyComments: boolean): 0 | 1 | 2 {
   const written = nBreaks(text.slice(a.end, b.start));
-  if (!mustBreak(a, b, onlyComments) && (written === 0 || isJoined(a, b))) return 0;
+  const isOnSameLine = b.keepsLineBreak
+    ? written === 0
+    : !mustBreak(a, b, onlyComments) && (written === 0 || isJoined(a, b));
+  if (isOnSameLine) return 0;
   return written > 1 && !a.opens && !b.closes ? 2 : 1;
 }
 

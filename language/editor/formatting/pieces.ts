@@ -5,6 +5,7 @@ import { spellQuantity } from '../../../runtime/base/units/quantity.ts';
 import type { Span } from '../../semantics/span.ts';
 import { tupleLineOf } from '../../syntax/unpacking.ts';
 import { childrenOf, leavesOf } from '../../syntax/walk-tree.ts';
+import { tokensKeptTogether } from './kept-together.ts';
 import {
   canBeOneLine,
   isBlock,
@@ -38,15 +39,21 @@ export interface Piece {
   readonly isSetName: boolean;
   /** `else`, which follows the closing brace on the same line. */
   readonly continues: boolean;
-  /** A word that begins a clause of a statement, such as `on` or `until`. */
-  readonly isClause?: boolean;
+  /** What the piece separates, if a long line can be broken before it. `loop` is `for` or `if` of a comprehension. */
+  readonly separates?: 'clause' | 'loop' | 'branch' | 'or' | 'and' | 'comparison' | 'sum';
+  /** Whether no line break may be added or removed before it. */
+  readonly keepsLineBreak?: boolean;
 }
 
-/** The pieces of the declarations and comments that lie in `part`. */
-export function piecesOf(root: AstNode, part: Span = { start: 0, end: Number.POSITIVE_INFINITY }): Piece[] {
+/** The pieces of the declarations and comments that lie in `part`. Blocks at the offsets `opened` get several lines. */
+export function piecesOf(
+  root: AstNode,
+  part: Span = { start: 0, end: Number.POSITIVE_INFINITY },
+  opened: ReadonlySet<number | undefined> = new Set(),
+): Piece[] {
   const isInPart = (node: CstNode | undefined): boolean =>
     node !== undefined && node.end > part.start && node.offset < part.end;
-  const lines: Lines = { starts: new Set(), ends: new Set(), inline: new Set() };
+  const lines: Lines = { starts: new Set(), ends: new Set(), inline: new Set(), keptTogether: new Set() };
   const visit = (node: AstNode, isInLine: boolean): void => {
     if (tupleLineOf(node)) return;
     const { $containerProperty, $cstNode } = node;
@@ -54,8 +61,9 @@ export function piecesOf(root: AstNode, part: Span = { start: 0, end: Number.POS
       lines.starts.add($cstNode.offset);
       lines.ends.add($cstNode.end);
     }
-    const staysInLine = isInLine || isOnOneLine(node);
+    const staysInLine = isInLine || (isOnOneLine(node) && !opened.has($cstNode?.offset));
     if (staysInLine) lines.inline.add(node);
+    for (const leaf of tokensKeptTogether(node)) lines.keptTogether.add(leaf.offset);
     for (const inner of childrenOf(node)) visit(inner, staysInLine);
   };
   for (const node of childrenOf(root)) if (isInPart(node.$cstNode)) visit(node, false);
@@ -69,6 +77,8 @@ interface Lines {
   readonly ends: Set<number>;
   /** Blocks on one line, and all nodes inside of them. */
   readonly inline: Set<AstNode>;
+  /** Offsets of the tokens that get no blank inside or between them. */
+  readonly keptTogether: Set<number>;
 }
 
 /** Whether a block has content and no line break. */
@@ -109,26 +119,35 @@ const CLAUSES: readonly string[] = ['with', 'across', 'on', 'using', 'for', 'unt
 const OPENING: readonly string[] = ['(', '['];
 const CLOSING: readonly string[] = [')', ']'];
 
-function wordPiece(leaf: LeafCstNode, { starts, ends, inline }: Lines): Piece {
+function wordPiece(leaf: LeafCstNode, { starts, ends, inline, keptTogether }: Lines): Piece {
   const { text, offset, end, astNode, tokenType } = leaf;
   const type = astNode.$type;
   const isQuantity = tokenType.name === 'QUANTITY';
   const block = inline.has(astNode) ? 'inline' : 'block';
   return {
-    text: isQuantity ? spellQuantity(text) : text,
+    text: isQuantity && !keptTogether.has(offset) ? spellQuantity(text) : text,
     start: offset,
     end,
     opens: bracketOf(text, type, block, '{', OPENING),
     closes: bracketOf(text, type, block, '}', CLOSING),
     tightBefore: isTightBefore(text, type),
-    tightAfter: isTightAfter(text, type),
+    tightAfter: isTightAfter(text, type) || (keptTogether.has(offset) && keptTogether.has(end)),
     startsLine: starts.has(offset),
     endsLine: ends.has(end),
     isHeadSign: !inline.has(astNode) && isHeadSign(text, astNode.$containerProperty),
     isSetName: starts.has(offset) && isSetName(type),
     continues: isContinuing(text, type),
-    isClause: WITH_CLAUSES.includes(type) && CLAUSES.includes(text),
+    separates: separatedBy(text, type),
   };
+}
+
+function separatedBy(text: string, type: string): Piece['separates'] {
+  if (WITH_CLAUSES.includes(type) && CLAUSES.includes(text)) return 'clause';
+  if (type === 'List' && (text === 'for' || text === 'if')) return 'loop';
+  if (type === 'Conditional' && text === 'else') return 'branch';
+  if (text === 'or' || text === 'and') return text;
+  if (type === 'Comparison') return 'comparison';
+  return type === 'Arithmetic' && (text === '+' || text === '-') ? 'sum' : undefined;
 }
 
 function bracketOf(

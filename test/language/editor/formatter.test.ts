@@ -169,11 +169,12 @@ describe('formatting', () => {
       'experiment e {',
       `  train softmaxRegression(digits, batch: 16) with rule across ${team}`,
       '    on switched(8, bandwidth: 10 Gbps) using ring for 200 steps',
-      `  vary rule = [${rules.slice(0, 3).join(', ')},`,
-      `    ${rules.slice(3).join(', ')}]`,
+      '  vary rule = [',
+      `    ${rules.join(',\n    ')}`,
+      '  ]',
       '}\n',
     ];
-    assert.equal(await formatted(lines.join('\n').replaceAll('\n    ', ' ')), lines.join('\n'));
+    assert.equal(await formatted(lines.join('\n').replace(/\n {4}|\n {2}(?=\])/g, ' ')), lines.join('\n'));
   });
 
   it('does not break a line for a comment, or before a name that would begin a statement', async () => {

@@ -41,12 +41,14 @@ export function withWholeNumbers<T>(call: ast.Call, context: Context, work: (con
 }
 
 /** `[1,234, 5,678]` */
+export function splitNumbersIn({ items }: ast.List): readonly Split[] {
+  const isMixed = items.some((item, index) => index > 0 && !touches(items[index - 1], item));
+  const splits = isMixed ? splitsIn(items.map((value) => ({ value, isFirst: false }))) : [];
+  return splits.filter(({ text }) => /^0,|,[0-9]{3}(?![0-9])/.test(text));
+}
+
 export function warnOfSplitNumbers(list: ast.List, context: Context): void {
-  const splits = splitsIn(list.items.map((value) => ({ value, isFirst: false })));
-  const isMixed = list.items.some((item, index) => index > 0 && !touches(list.items[index - 1], item));
-  if (!isMixed) return;
-  for (const split of splits) {
-    if (!/^0,|,[0-9]{3}(?![0-9])/.test(split.text)) continue;
+  for (const split of splitNumbersIn(list)) {
     const listed = split.parts.map(sourceText).join(', ');
     const message = `${code(split.text)} is ${split.parts.length} values, ${listed}`;
     const hint = `one number is written ${code(split.whole)}, and separate values have a space after the comma`;
