@@ -37,8 +37,8 @@ export function whereElse(name: string, kinds: readonly AnyDescriptor[]): string
   const kind = takers.find((one) => !Object.values(one.params).some(isRequired)) ?? takers[0];
   if (!kind) return undefined;
   const [param] = paramsCalled(name, kind);
-  if (!meansParam(name, param, kind)) return relatedParamHint(param, kind);
   const call = `${kind.name}(${param}: …)`;
+  if (!meansParam(name, param, kind)) return relatedParamHint(param, kind, call);
   return `set it on the ${NOUNS[kind.category] ?? kind.category}, as in ${code(kind.category === 'schedule' ? `schedule: ${call}` : call)}`;
 }
 

@@ -21,7 +21,9 @@ export function withReviewedRenames(issue: Issue, argument: ast.Argument, kind: 
   const { name = '' } = argument;
   const { fixes = [] } = issue;
   if (fixes.length === 0) return issue;
-  const kept = fixes.filter(({ replacement }) => meansParam(name, replacement, kind));
+  const kept = fixes.filter(
+    ({ replacement }) => meansParam(name, replacement, kind) || isOnlySize(argument, replacement, kind),
+  );
   const names = kept.map(({ replacement }) => replacement);
   if (kept.length === 0) return { ...issue, hint: relatedParamHint(fixes[0].replacement, kind), fixes: [] };
   const isSafe = fixes.length === 1 && isSafeRename(argument, names[0], kind);
@@ -32,11 +34,17 @@ export function withReviewedRenames(issue: Issue, argument: ast.Argument, kind: 
   };
 }
 
+/** Without `nodes`, a total such as `world_size` equals `gpus`. The check of its range then computes the nodes. */
+function isOnlySize({ name = '', $container: { args } }: ast.Argument, param: string, { params }: Kind): boolean {
+  const hasNodes = args.some((one) => one.name === undefined || /node/i.test(one.name));
+  return param === 'gpus' && !hasNodes && hasName(params.gpus.calledElsewhere ?? [], name);
+}
+
 /** The description has no backticks, because the editor makes fixes of the code in a hint. */
-export function relatedParamHint(param: string, kind: Kind): string {
+export function relatedParamHint(param: string, kind: Kind, shown = param): string {
   const [sentence] = kind.params[param].doc.replaceAll('`', '').split(/\.(?:\s|$)/);
   const description = sentence.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
-  return `${code(param)} of ${code(kind.name)} may be related${description && ` (${description})`}`;
+  return `${code(shown)} may be related${description && ` (${description})`}`;
 }
 
 /** Whether the value of an argument `name` probably means the same for `param`. */

@@ -107,7 +107,7 @@ export const DIVIDING_PARAMS = {
       '--activation_checkpoint.mode (torchtitan)',
       'gradient_checkpointing (Hugging Face)',
     ],
-    calledElsewhere: ['checkpointing'],
+    synonyms: ['checkpointing'],
     kind: 'choice',
     default: 'none',
     doc: 'Activation checkpointing: which activations are recomputed in the backward pass instead of being stored.',

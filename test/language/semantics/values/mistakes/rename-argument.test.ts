@@ -14,8 +14,9 @@ describe('an unknown argument', () => {
     ['topology t = leafSpine(leaves: 4, spines: 2, hosts: 32, bandwidth: 1 GB/s)', /`ranks`.*each leaf/],
     ['topology t = h100(2, nvlink_bandwidth: 300 GB/s)', /`superpod`/],
     ['topology t = h100(2, ib_latency: 5 us)', /`networkLatency`.*NIC/],
+    ['topology t = h100(2, world_size: 8)', /`gpus`.*each node/],
     ['workers w = workers(4, byzantine_workers: 1)', /`corrupted`.*fraction/],
-    ['experiment e { train quadratic with localSgd(0.1) across workers(2, local_epochs: 5) for 9 steps }', /`period`/],
+    ['experiment e { train quadratic with localSgd(0.1) across workers(2, local_epochs: 5) for 9 steps }', /period: …/],
   ] as const;
   for (const [text, description] of sample(RELATED, 3)) {
     it(`gets a description and no edit in ${text}`, async () => {
