@@ -15,21 +15,22 @@ import { MISSING_NAME } from '../../syntax/recover.ts';
 import type { AskClient } from '../client-abilities.ts';
 import type { ParserServices } from '../cursor-syntax.ts';
 import { columnOffers, quotedTextAt } from './column-offers.ts';
-import { importPathAt, importPaths } from './import-paths.ts';
 import { linkClassOffers, quotedClassAt } from './link-class-offers.ts';
+import { newAxisOffers, takesNewAxis } from './new-axis-offer.ts';
 import type { Offer } from './offer.ts';
+import { dataPaths, fileParamAt, importPathAt, importPaths, pathInQuotes } from './paths.ts';
 import { offersAt } from './place-offers.ts';
 import { lineBefore, placesAt, probe } from './probe.ts';
 
-/** Characters that open completion in import paths. */
+/** Characters that open completion in paths. */
 const PATH_CHARACTERS: readonly string[] = ['"', '/'];
 
 /** The end of a line after which a space opens completion, because a name or value must follow. */
 const BEFORE_VALUE =
   /(?:[,=:]|\b(?:using|on|with|across|overlap|fidelity|chart|measure|vary|search|pretrain|train|until|where)) $/;
 
-/** The end of a line after which users type the name of an axis that they have not declared yet. */
-const BEFORE_AXIS = /\b(?:using|on|with|across|overlap|fidelity|routes|pretrain|train) +$/;
+/** The end of a line in a name or a unit. */
+const IN_WORD = /(?:\b[A-Za-z_]\w*|\d ?[A-Za-zµμ/]+)$/;
 
 export class SynclineCompletionProvider implements CompletionProvider {
   readonly completionOptions = { triggerCharacters: [':', '(', '[', ',', ' ', ...PATH_CHARACTERS] };
@@ -62,29 +63,32 @@ export class SynclineCompletionProvider implements CompletionProvider {
       const offers = withoutTwins(linkClassOffers(document.parseResult.value, quoted.start));
       return CompletionList.create(offers.map((offer) => itemOf(offer, range)));
     }
-    const columns = this.quotedColumnsAt(document, offset);
-    if (columns.length > 0) return CompletionList.create(columns);
+    const texts = await this.quotedItemsAt(document, offset);
+    if (texts.length > 0) return CompletionList.create(texts);
     // Elsewhere these characters open no completion; `/` may be a division.
     if (PATH_CHARACTERS.includes(params.context?.triggerCharacter ?? '')) return CompletionList.create([]);
     // VS Code repeats the first trigger character when it asks again for an incomplete list, as for `100 Mb`.
     const line = lineBefore(textDocument.getText(), offset);
-    if (params.context?.triggerCharacter === ' ' && !/\d ?[A-Za-zµμ/]+$/.test(line) && !BEFORE_VALUE.test(line)) {
+    if (params.context?.triggerCharacter === ' ' && !IN_WORD.test(line) && !BEFORE_VALUE.test(line)) {
       return CompletionList.create([]);
     }
     return this.offersAt(document, params);
   }
 
-  private quotedColumnsAt(document: LangiumDocument, offset: number): CompletionItem[] {
+  /** The paths of data files, or the names of their columns. */
+  private async quotedItemsAt(document: LangiumDocument, offset: number): Promise<CompletionItem[]> {
     const { textDocument } = document;
     const quoted = quotedTextAt(textDocument.getText(), offset);
     if (!quoted) return [];
     const range = { start: textDocument.positionAt(quoted.start), end: textDocument.positionAt(quoted.end) };
-    return placesAt(this.parser, document, quoted)
-      .flatMap((place) => columnOffers(place, document, this.catalogs(document)))
-      .map((offer) => itemOf(offer, range));
+    const places = placesAt(this.parser, document, quoted);
+    const catalog = this.catalogs(document);
+    const [param] = places.flatMap((place) => fileParamAt(place, catalog) ?? []);
+    if (param) return dataPaths(document, pathInQuotes(document, quoted, offset), param, this.shared);
+    return places.flatMap((place) => columnOffers(place, document, catalog)).map((offer) => itemOf(offer, range));
   }
 
-  private offersAt(document: LangiumDocument, { position, context }: CompletionParams): CompletionList {
+  private offersAt(document: LangiumDocument, { position }: CompletionParams): CompletionList {
     const { textDocument } = document;
     const { places, start, end } = probe(this.parser, document, textDocument.offsetAt(position));
     const range = { start: textDocument.positionAt(start), end: textDocument.positionAt(end) };
@@ -94,8 +98,9 @@ export class SynclineCompletionProvider implements CompletionProvider {
       ...columnOffers(place, document, catalog),
       ...offersAt(place, model, catalog),
     ]);
-    // VS Code freezes a complete list from Ctrl+Space when nothing matches any more, and Enter then accepts its item.
-    const mayBeNewAxis = !context?.triggerCharacter && BEFORE_AXIS.test(lineBefore(textDocument.getText(), start));
+    // The offer of a new axis changes with each key.
+    const mayBeNewAxis = places.some(takesNewAxis);
+    if (mayBeNewAxis) offers.unshift(...newAxisOffers(textDocument.getText(range), offers));
     // After a digit, units are offered instead, so the editor must ask again.
     const isIncomplete = mayBeNewAxis || offers.some(({ label }) => /^\d/.test(label));
     this.offered = new Map(withoutTwins(offers).map((offer) => [offer.label, offer]));

@@ -161,6 +161,28 @@ describe('completion', () => {
     assert.equal(await isIncomplete('experiment e { allreduce 1 MB on ring(4) using al| }'), true);
   });
 
+  it('offers the typed name of a new axis first, but not the beginning of a kind', async () => {
+    const train = 'train quadratic([1]) with';
+    for (const line of [
+      `${train} method`,
+      `${train} opt`,
+      `${train} o on net`,
+      `${train} o until loss < goal`,
+      'fidelity how',
+      'allreduce 1 MB on t using a',
+    ]) {
+      assert.equal((await labels(`experiment e {\n${line}|\n}`))[0], line.split(' ').at(-1));
+    }
+    for (const line of [
+      `${train} mom`,
+      `${train} o on tor`,
+      `${train} sgd( wd`,
+      `vary method = [sgd(1)]\n${train} met`,
+    ]) {
+      assert.ok(!(await labels(`experiment e {\n${line}|\n}`)).some((label) => line.endsWith(` ${label}`)), line);
+    }
+  });
+
   it('offers the statements of an experiment, but no second sentence', async () => {
     assert.deepEqual(await labels(experiment('  |')), [
       'beside',
