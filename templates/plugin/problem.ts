@@ -35,7 +35,8 @@ export const myKind = defineProblem({
     gradient(x, out, random) {
       for (let i = 0; i < dimension; i++) out[i] = x[i] + noise * random.normal();
     },
-    // One value for each of the metrics.
+    // One value for each of the metrics. With several particles or workers, `x` is their mean, and the second
+    // argument has each of them in `rows`.
     measure: (x) => ({ loss: x.reduce((sum, value) => sum + value * value, 0) / 2 }),
   }),
 });
