@@ -2,6 +2,7 @@
 import { type AstNode, AstUtils } from 'langium';
 import type { Catalog, Category } from '../../../runtime/api/descriptor.ts';
 import type { Issue } from '../../../runtime/api/issue.ts';
+import { isCalled } from '../../../runtime/api/other-names.ts';
 import * as ast from '../../generated/ast.ts';
 import { sourceText } from '../context.ts';
 import { isOperation } from '../expectation.ts';
@@ -27,6 +28,15 @@ export function withCatalogHint(issue: Issue, name: string, place: Place): Issue
     place,
     fixes.map(({ replacement }) => replacement),
   );
-  if (found) return { ...issue, hint: found, fixes: [], data: { isExplained: true } };
+  if (found) return { ...issue, hint: withRelatedKind(found, name, place), fixes: [], data: { isExplained: true } };
   return fixes.length > 0 || !hint ? issue : { ...issue, hint: `${hint}; ${otherKindsHint(name, place.category)}` };
+}
+
+/** Adds the kind that the first word of the name stands for: `asyncSgd` also leads to `asyncMomentum`. */
+function withRelatedKind(hint: string, name: string, { category, catalog }: Place): string {
+  const word = /^[A-Z]?[a-z]+/.exec(name)?.[0].toLowerCase();
+  const related =
+    word &&
+    catalog.kinds.find((kind) => kind.category === category && kind.name.startsWith(word) && isCalled(kind, word));
+  return related && !hint.includes(related.name) ? `${hint}; or use \`${related.name}\`` : hint;
 }

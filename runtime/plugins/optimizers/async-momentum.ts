@@ -19,6 +19,7 @@ import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';
 
 export const asyncMomentum = defineOptimizer({
   name: 'asyncMomentum',
+  calledElsewhere: ['async', 'delayed sgd', 'stale sgd'],
   summary: 'Momentum SGD with gradients that are `delay` steps old, as from asynchronous workers.',
   doc: `\`x[k+1] = x[k] + momentum (x[k] - x[k-1]) - lr g(x[k-delay])\`: the momentum uses the current iterates, but the gradient is computed at
 an old one. In the first steps, this is the initial iterate. With \`delay: 0\`, the method is the heavy ball; with \`momentum: 0\` too, it is SGD.
@@ -58,6 +59,7 @@ optimizer delayedMomentum(lr: positive, momentum: fraction = 0.9, delay: count) 
     lr: LR_PARAM,
     momentum: MOMENTUM_PARAM,
     delay: {
+      knownAs: ['staleness'],
       kind: 'count',
       neutral: 0,
       max: 100_000,

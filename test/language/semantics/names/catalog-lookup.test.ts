@@ -13,7 +13,7 @@ const POD = 'torus(4, 4, bandwidth: 50 GB/s)';
 
 /** The text, and a part of the hint of its first error. */
 const GUESSES: readonly (readonly [string, string])[] = [
-  [withOptimizer('asyncSgd(0.1)'), '`sgd`, and `workers(…, barrier: asynchronous)`'],
+  [withOptimizer('asyncSgd(0.1)'), '`sgd`, and `workers(…, barrier: asynchronous)`; or use `asyncMomentum`'],
   [withOptimizer('hogwild(0.1)'), '`workers(…, barrier: asynchronous)`'],
   [withOptimizer('powerSgd(rank: 2)'), '`workers(…, compressor: powerSgd)`'],
   [withOptimizer('qsgd(0.1)'), '`workers(…, compressor: qsgd)`'],
