@@ -184,7 +184,7 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
     const guarded = withAmbiguousFixes(all, document.textDocument);
     const found = this.withPastedCalls(document, withPendingAsInformation(guarded, catalog));
     const text = document.textDocument.getText();
-    const lexical = [...divisionComments(text), ...lostTexCommands(text)].map(({ issue, start, end }) =>
+    const lexical = [...divisionComments(document, catalog), ...lostTexCommands(text)].map(({ issue, start, end }) =>
       this.diagnosticOf(issue, rangeOfOffsets(document, start, end)),
     );
     const isUnreported = ({ range: { start } }: Diagnostic): boolean =>

@@ -11,6 +11,7 @@ import {
   BINDS,
   type Code,
   called,
+  copied,
   integer,
   isExactInt,
   isTensor,
@@ -178,6 +179,8 @@ export const FUNCTION_TRANSLATIONS: Readonly<Record<string, OfCodes>> = {
 export const LIST_TRANSLATIONS: Readonly<Record<string, OfCodes>> = {
   [listCallName('+')]: (lists) => rearranged(`[${lists.map((list) => `*${operand(list)}`).join(', ')}]`, lists),
   [listCallName('reversed')]: ([list]) => rearranged(`${operand(list)}[::-1]`, [list]),
+  [listCallName('zip')]: (lists) => rearranged(called('zipped', lists.map(copied)), lists),
+  [listCallName('enumerate')]: ([list]) => rearranged(`[list(pair) for pair in enumerate(${copied(list)})]`, [list]),
   [listCallName('unpack')]: ([list, count]) => {
     // Python checks the number of arguments.
     const items = Array.from({ length: Number(count.text) }, (_, i) => `item${i}`).join(', ');

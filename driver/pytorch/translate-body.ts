@@ -237,11 +237,11 @@ function declareGiven({ category, statements }: Body, isMethod: boolean, walk: W
 /** `around` is the node at whose end the block ends. */
 function translateBlock(statements: readonly BodyStatement[], around: AstNode | undefined, outer: Walk): Line[] {
   const walk = { ...outer, ...innerScope(outer) };
-  const lines = statements.flatMap((statement) => {
+  const lines = statements.flatMap((statement, i) => {
     const node = walk.nodes[statement.at];
     const above = fixed(walk.comments.before(node.$cstNode?.offset ?? 0));
     const own = translateStatement(statement, node, walk);
-    const beside = walk.comments.after(node);
+    const beside = statements[i + 1]?.at === statement.at ? '' : walk.comments.after(node);
     return [...above, ...own.slice(0, -1), () => `${own[own.length - 1]()}${beside}`];
   });
   const isEmpty = statements.every((one) => one.do === 'measure' || one.do === 'schedule');

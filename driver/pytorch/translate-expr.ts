@@ -274,7 +274,8 @@ export function bindAll(
   return loops;
 }
 
-function bind({ name, values }: BodyBinding, outer: Scope, body: readonly BodyStatement[]): Loop {
+function bind({ name, values, unpacked }: BodyBinding, outer: Scope, body: readonly BodyStatement[]): Loop {
+  if (unpacked && values.op === 'call') return bindUnpacked(values, unpacked, outer);
   const shared = values.op === 'span' ? translateSpan(values, outer) : translateExpr(values, outer);
   const isCopy = shared.shares && iteratesCopy(values, body);
   const list: Code = isCopy ? { ...shared, text: copied(shared), binds: BINDS.atom } : shared;
@@ -287,11 +288,7 @@ function bind({ name, values }: BodyBinding, outer: Scope, body: readonly BodySt
   const isInt = values.op === 'span' && list.text.startsWith('range(');
   const countsItself = isInt && values.from.op === 'literal';
   const pass: Pass = { name: countsItself ? text : localName(`${name}_index`, inside) };
-  const code: Code =
-    list.form === 'vectors'
-      ? { ...vector(text), shares: 'mutable' }
-      : { ...number(text), isInt, mayBeTensor: list.mayBeTensor, shares: list.shares };
-  const variable: Variable = { code };
+  const variable: Variable = { code: { ...itemOf(list, text), isInt } };
   inside.names.set(name, variable);
   return {
     scope: { ...inside, passes: [...outer.passes, pass] },
@@ -304,6 +301,32 @@ function bind({ name, values }: BodyBinding, outer: Scope, body: readonly BodySt
     },
   };
 }
+
+/** A loop over `zip` or `enumerate` with vectors. */
+function bindUnpacked(call: Of<'call'>, unpacked: readonly string[], outer: Scope): Loop {
+  const lists = call.args.map((arg) => translateExpr(arg, outer));
+  const inside = innerScope(outer);
+  const texts = unpacked.map((name) => localName(name, inside));
+  const hasIndex = unpacked.length > lists.length;
+  const parts = hasIndex
+    ? [integer(texts[0]), itemOf(lists[0], texts[1])]
+    : lists.map((list, i) => itemOf(list, texts[i]));
+  for (const [i, name] of unpacked.entries()) inside.names.set(name, { code: parts[i] });
+  const pass: Pass = { name: hasIndex ? texts[0] : localName(`${texts[0]}_index`, inside) };
+  const tuples = called(hasIndex ? 'enumerate' : 'zipped', lists.map(copied));
+  return {
+    scope: { ...inside, passes: [...outer.passes, pass] },
+    header: () =>
+      pass.isUsed && !hasIndex
+        ? `for ${pass.name}, (${texts.join(', ')}) in enumerate(${tuples})`
+        : `for ${texts.join(', ')} in ${tuples}`,
+  };
+}
+
+const itemOf = (list: Code, name: string): Code =>
+  list.form === 'vectors'
+    ? { ...vector(name), shares: 'mutable' }
+    : { ...number(name), mayBeTensor: list.mayBeTensor, shares: list.shares };
 
 export const annotationOf = (code: Code): string =>
   code.form === 'vectors' ? 'list[Tensor]' : isTensor(code) ? 'Tensor' : 'Any';

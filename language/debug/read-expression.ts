@@ -49,7 +49,7 @@ export function createExpressionReader(model: ast.Model, file: ElaboratedFile, c
       lexerErrors.length + parserErrors.length + others.length > 0 ||
       block.statements.length !== lines.length
     ) {
-      const why = /^\s*\w+\s*=[^=]/.test(text)
+      const why = /^\s*\w+\s*[-+*/]?=[^=]/.test(text)
         ? '; the debugger cannot change a run'
         : text.includes('**')
           ? '; write `^` for a power'

@@ -26,6 +26,7 @@ import { elaborateImportable } from './names/elaborate-name.ts';
 import { isPlaceholder } from './names/placeholder.ts';
 import { wholeModel, wordFor } from './names/visible-declarations.ts';
 import { ownFault } from './own-fault.ts';
+import { withInferredCountHint } from './values/mistakes/inferred-count.ts';
 import { withoutFollowUps } from './without-follow-ups.ts';
 
 /** An experiment that has a plan. It may still have errors; see `unaffected-experiments.ts`. */
@@ -99,7 +100,8 @@ export function* elaborateFile(
     phase: 'constant',
     report: (issue) => general.push(issue),
     // Cached declarations have contributed their issues already; reports addressed to them are dropped.
-    reportOf: (node) => (issue) => parts.get(declarationAround(node) ?? model)?.issues.push(issue),
+    reportOf: (node) => (issue) =>
+      parts.get(declarationAround(node) ?? model)?.issues.push(withInferredCountHint(issue)),
     defer: (steps) => parts.get(current)?.slowChecks.push({ declaration: current, steps }),
     ...settings,
     depth: 0,

@@ -29,6 +29,10 @@ export const isCopiedTarget = (node: Lowered): boolean => node.$isCopy === true;
 export const updateOf = (node: AstNode | undefined): ast.Arithmetic | undefined =>
   ast.isAssignment(node) && node.update && ast.isArithmetic(node.value) ? node.value : undefined;
 
+/** Whether another expression could replace its text. That is not so for a half of a chain, or the sum of `x += v`. */
+export const isWrittenExpression = (node: AstNode): node is ast.Expression =>
+  ast.isExpression(node) && !isCopiedTarget(node) && !isChain(node.$container) && node !== updateOf(node.$container);
+
 export const hasInferredType = ({ type }: ast.Parameter): boolean => type !== undefined && !type.$cstNode;
 
 export function withLowering(parser: LangiumParser, services: LangiumCoreServices): LangiumParser {

@@ -3,7 +3,7 @@
  * and runs use the same evaluator.
  */
 
-import type { Body, FunctionDefinition } from './body.ts';
+import type { Body, BodyBinding, FunctionDefinition } from './body.ts';
 import type { Category, ParamValue } from './descriptor.ts';
 import type { Direction } from './run.ts';
 
@@ -47,7 +47,7 @@ export type Expr =
   | {
       readonly op: 'comprehension';
       readonly item: Expr;
-      readonly bindings: readonly { readonly name: string; readonly values: Expr }[];
+      readonly bindings: readonly BodyBinding[];
       readonly filter: Expr | null;
     }
   | { readonly op: 'if'; readonly condition: Expr; readonly whenTrue: Expr; readonly whenFalse: Expr }

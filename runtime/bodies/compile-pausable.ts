@@ -15,6 +15,7 @@ import {
   insideLoop,
 } from '../base/compiler/compile-statements.ts';
 import { type Frame, type Run, spend } from '../base/compiler/interpreter.ts';
+import { groupBy } from '../base/group-by.ts';
 
 type Pausable = (frame: Frame) => Generator<void, void, void>;
 
@@ -38,12 +39,14 @@ export function compilePausable(
   return compileBlock(statements, outermost);
 
   function compileBlock(block: readonly BodyStatement[], runtime: BodyRuntime): Pausable {
-    const parts = block.map((statement) => {
+    // An update stays together with its stored indices.
+    const parts = [...groupBy(block, ({ at }) => at).values()].map((group) => {
+      const [statement] = group;
       const pausable = compileCompound(statement, runtime);
       return {
         at: statement.at,
         pausable,
-        plain: pausable ? undefined : compileStatements([statement], slots, runtime, compileOwn),
+        plain: pausable ? undefined : compileStatements(group, slots, runtime, compileOwn),
       };
     });
     return function* (frame) {

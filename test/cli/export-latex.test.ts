@@ -42,6 +42,18 @@ describe('syncline export --format latex', () => {
     assert.doesNotMatch(called, /not shown/);
   });
 
+  it('writes out an update unless its index has a call, and keeps a chain', async () => {
+    const lines = await boxOf(
+      'optimizer o(k = 9) { if 0 < step <= k { x -= gradient + x } x[floor(random())] += 1 }',
+      'o',
+    );
+    for (const part of [tex`0 < t \le k`, tex`x \gets x - (g + x)`, tex`\rfloor] \mathrel{{+}{=}} 1`])
+      assert.ok(
+        lines.some((line) => line.includes(part)),
+        part,
+      );
+  });
+
   it('prints a method with the index of the worker on local values, and keeps text as text', async () => {
     const lines = await boxOf(EF21, 'feedback');
     assert.equal(lines[2], tex`\caption{EF21 at 5\% \& \textbackslash{}input\{secret\}}`);

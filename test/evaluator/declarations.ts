@@ -54,7 +54,9 @@ export function randomDeclarations(random: RandomStream, { isMethod = false, isE
       form === 'recursion' && !inside.isMethod
         ? recursiveBody(name, first, second, inside)
         : (form === 'expression' ? expressionBody : statementBody)(result, inside);
-    lines.push(`fn ${name}(${first}: real, ${second}: ${TYPE_NAMES[type]}) ${body.text}`);
+    lines.push(
+      `fn ${name}(${first}${pick(random, [': real', ' = 0.0'])}, ${second}: ${TYPE_NAMES[type]}) ${body.text}`,
+    );
     const call = ([a, b]: readonly unknown[]) => body.value(bind(bind(constants, first, a), second, b));
     scope = { ...scope, functions: [...scope.functions, { name, params: ['number', type], result, call }] };
   }

@@ -95,6 +95,24 @@ const FORMS: { readonly [T in Type]: readonly Form<Values[T]>[] } = {
   ],
   pairs: [
     operation('reversed($0)', ['pairs'], (pairs) => pairs.toReversed()),
+    operation(
+      'enumerate([$0, $1,],)',
+      ['time', 'time'],
+      (s, t) =>
+        [
+          [0, s],
+          [1, t],
+        ] as const,
+    ),
+    operation(
+      'zip([$0, $1], [$2, 3 s])',
+      ['number', 'number', 'time'],
+      (a, b, t) =>
+        [
+          [a, t],
+          [b, 3],
+        ] as const,
+    ),
     comprehension(operation('($0, $1)', ['number', 'time'], (a, t) => [a, t] as const)),
   ],
   vector: [
@@ -105,6 +123,7 @@ const FORMS: { readonly [T in Type]: readonly Form<Values[T]>[] } = {
     operation('(if $0 > $1 then $2 else $0)', ['vector', 'number', 'vector'], (u, a, v) =>
       u.map((b, i) => (b > a ? v[i] : b)),
     ),
+    operation('(1 < $0 <= $1)', ['vector', 'vector'], (u, v) => u.map((a, i) => Number(a > 1 && a <= v[i]))),
     operation('[$0, $1][$2 mod 2]', ['vector', 'vector', 'number'], (u, v, index) => itemAt([u, v], index)),
   ],
 };
@@ -123,6 +142,8 @@ const CONDITIONS: readonly Form<boolean>[] = [
     ['number', 'number', 'number'],
     (a, b, c) => floorMod(a, 2) === 0 || (b >= 4 && c !== 1),
   ),
+  operation('$0 <= $1 < $2 + 4', ['number', 'number', 'number'], (a, b, c) => a <= b && b < c + 4),
+  operation('9 s > $0 >= $1', ['time', 'time'], (s, t) => s < 9 && s >= t),
   operation('contains($0, $1)', ['list', 'number'], (items, a) => items.includes(a)),
 ];
 
@@ -169,21 +190,36 @@ export const ITERATED: readonly Form<readonly number[]>[] = [
   operation('$0', ['list'], (items) => items),
 ];
 
+const ZIPPED_VECTORS: readonly Form<readonly (readonly unknown[])[]>[] = [
+  operation('enumerate([$0, $1])', ['vector', 'vector'], (u, v) => [
+    [0, u],
+    [1, v],
+  ]),
+  operation('zip([$0, 2], [$1, $2])', ['number', 'vector', 'vector'], (a, u, v) => [
+    [a, u],
+    [2, v],
+  ]),
+];
+
 export function loopHeader(scope: Scope, depth: number): LoopHeader {
   const name = freeName(scope);
   const inside = declare(scope, name, 'number');
   if (scope.random.uniform() < 0.75) {
     const items = pick(scope.random, ITERATED)(scope, depth);
+    const isZipped = scope.random.uniform() < 0.15;
     return {
       inside,
-      text: `${name} in ${items.text}`,
+      text: isZipped
+        ? `(_, ${name}, _) in zip(reversed(${items.text}), ${items.text}, sort(${items.text}))`
+        : `${name} in ${items.text}`,
       value: (env) => items.value(env).map((item) => bind(env, name, item)),
     };
   }
   const second = freeName(inside);
-  const pairs = expression('pairs', scope, depth);
+  const hasVectors = scope.isMethod && scope.random.uniform() < 0.5;
+  const pairs = hasVectors ? pick(scope.random, ZIPPED_VECTORS)(scope, 0) : expression('pairs', scope, depth);
   return {
-    inside: declare(inside, second, 'time'),
+    inside: declare(inside, second, hasVectors ? 'vector' : 'time'),
     text: `(${name}, ${second}) in ${pairs.text}`,
     value: (env) => pairs.value(env).map(([a, t]) => bind(bind(env, name, a), second, t)),
   };

@@ -89,20 +89,27 @@ function assignedValue({ name, type }: Variable, scope: Scope): Term<unknown> {
   const { random } = scope;
   const number = expression('number', scope, 2);
   const items = read<readonly number[]>(name);
+  if (type === 'number' && random.uniform() < 0.3)
+    return term(
+      `${name} -= ${number.text} mod 5 - 2\n${name} *= 1 + 3\n${name} /= -2 * 2`,
+      (env) => floorMod(number.value(env), 5) - 2 - read<number>(name).value(env),
+    );
   if (type === 'number')
     return term(`${name} = (${number.text} + 2 * ${name}) mod 31`, (env) =>
       floorMod(number.value(env) + 2 * read<number>(name).value(env), 31),
     );
   if (type === 'list' && random.uniform() < 0.3)
-    return term(`${name} = ${name} + [${number.text} mod 13]`, (env) => [
+    return term(`${name} ${pick(random, ['+=', `= ${name} +`])} [${number.text} mod 13]`, (env) => [
       ...items.value(env),
       floorMod(number.value(env), 13),
     ]);
   if ((type === 'list' || type === 'vector') && random.uniform() < 0.6) {
     const index = expression('number', scope, 1);
-    return term(`${name}[${index.text} mod length(${name})] = ${number.text} mod 17`, (env) => {
+    const adds = random.uniform() < 0.4;
+    return term(`${name}[${index.text} mod length(${name})] ${adds ? '+=' : '='} ${number.text} mod 17`, (env) => {
       const old = items.value(env);
-      return old.with(floorMod(index.value(env), old.length), floorMod(number.value(env), 17));
+      const position = floorMod(index.value(env), old.length);
+      return old.with(position, (adds ? old[position] : 0) + floorMod(number.value(env), 17));
     });
   }
   const whole = expression(type, scope, 1);

@@ -1,19 +1,13 @@
 /** Ranges as values, loop filters, unpacking and pooled folds. `test/evaluator` runs the first three in random programs. */
 import assert from 'node:assert/strict';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { atCursor, hover, labels, parsed, services } from './editor/editor-harness.ts';
+import { hover, labels, parsed, renamed, services } from './editor/editor-harness.ts';
 import { afterFirstFixes, errorsIn } from './editor/offered-fixes.ts';
 import { analyze, expectIssues } from './marks.ts';
 import { reportsOfText } from './semantics/functions/reports-of-text.ts';
 
 const TRAIN = 'train quadratic([1]) with sgd(0.1)';
 const experiment = (...lines: readonly string[]): string => `experiment e {\n${lines.join('\n')}\n}`;
-
-async function renamed(marked: string, newName: string): Promise<string> {
-  const { document, position, uri } = await atCursor(marked);
-  const edit = await services.lsp.RenameProvider?.rename(document, { textDocument: { uri }, position, newName });
-  return TextDocument.applyEdits(document.textDocument, edit?.changes?.[uri] ?? []);
-}
 
 describe('a range as a value', () => {
   it('is a list in constants, functions, arguments, axes and experiments', () =>

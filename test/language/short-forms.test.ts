@@ -1,5 +1,7 @@
-/** Updates, chains, a repeated `_` and inferred types. `test/evaluator` runs them in random programs. */
+/** Updates, chains, a repeated `_`, inferred types and `zip`. `test/evaluator` runs them in random programs. */
 import assert from 'node:assert/strict';
+import { createSourceFormatter } from '../../language/editor/formatting/format-source.ts';
+import { renamed, tokensOf } from './editor/editor-harness.ts';
 import { afterFirstFixes } from './editor/offered-fixes.ts';
 import { analyze, expectIssues } from './marks.ts';
 import { reportsOfText } from './semantics/functions/reports-of-text.ts';
@@ -154,9 +156,115 @@ describe('a parameter without a type', () => {
       fn f(lr = 1 / 8) = lr
            ^^ type/missing`));
 
+  for (const use of [
+    'o(0.5) for 9 steps',
+    'o(r) for 9 steps vary r = [1, 0.5]',
+    'o(r) for 9 steps search r = 0.1 .. 0.9 minimize loss within 9 runs',
+  ]) {
+    it(`becomes real by a fix for ${use}`, async () => {
+      const text = `optimizer o(lr = 1) { x -= lr * gradient }\nexperiment e { train quadratic([1]) with ${use} }`;
+      assert.match((await analyze(text)).issues[0].hint ?? '', /`lr = 1\.0`/);
+      assert.equal(await afterFirstFixes(text), text.replace('lr = 1', 'lr = 1.0'));
+    });
+  }
+
   it('gets the type of any other default from a fix', async () =>
     assert.equal(
       await afterFirstFixes('optimizer o(k = 2 ^ 3, c = topK(1%)) { x -= k * c(gradient) }'),
       'optimizer o(k: count = 2 ^ 3, c: compressor = topK(1%)) { x -= k * c(gradient) }',
     ));
+});
+
+describe('a trailing comma', () => {
+  it('changes no label and no claim', () => {
+    const text = `experiment e {
+      train quadratic([1,],) with method for 2 steps
+      vary method = [sgd(0.1,), sgd(0.2,),]
+      expect abs(loss[method: sgd(0.1)],) < 1
+      chart bar(x: method, y: abs(loss,),)
+    }`;
+    return assertSamePlan(text, text.replace(/,(?=[)\]])/g, ''));
+  });
+});
+
+describe('`zip` and `enumerate`', () => {
+  it('give axes and columns, also of kinds and of more than two lists', () =>
+    reportsOfText(`
+      optimizer own { x -= gradient  measure size = 7 }
+      experiment e {
+        train quadratic([1]) with method for k steps
+        vary (method, k, left) = zip([sgd(0.5), own], 1 .. 2, [0.5, 0])
+        let weighted = sum([i * value for (i, value) in enumerate([loss, steps, 1])])
+        expect distance == left and weighted == k + 2
+        expect size == 7 where k == 2
+        expect sum([w * mean(row) for (w, row) in zip([1, 2], [[1, 3], [5]])]) == 12
+      }`));
+
+  it('take vectors and compressors, and evaluate each list once', () =>
+    assertSameResults(
+      training(
+        'for (w, c, g) in zip([0.1, worker], [topK(50%), signs], [gradientAt(x), normal()]) { x -= w * c(g) }',
+        STEP,
+      ),
+      training(
+        'let (w, c, g) = ([0.1, worker], [topK(50%), signs], [gradientAt(x), normal()])',
+        'for i in 0 .. 1 { let one = c[i]\nx -= w[i] * one(g[i]) }',
+        STEP,
+      ),
+    ));
+
+  it('are differentiated', () =>
+    reportsOfText(`
+      problem p {
+        state u = [1]
+        state v = [1]
+        loss = sum([c * sum(w) for (c, w) in zip([3, 2], [u, v])])
+        for (i, part) in enumerate([sum(u), sum(v)]) { loss += 2 * i * part }
+      }
+      experiment e { train p with sgd(0.1) for 1 steps  expect gradientNorm == 5 }`));
+
+  it('refuse unequal lengths, and stored tuples of vectors', async () => {
+    await expectIssues(`
+      let a = zip([1, 2], 0 .. 2)
+              ^^^^^^^^^^^^^^^^^^^ type/list found 2 and 3 items
+      fn f(v: vector) = enumerate([v])
+                        ^^^^^^^^^^^^^^ type/list a loop must unpack`);
+    const text = training(STEP, 'for (k, v) in zip(0 .. step, [x]) { x += k * v }');
+    const [{ failures }] = await reportsOfText(text, { mayFail: true });
+    assert.match(JSON.stringify(failures), /equal length, found 2 and 1 items/);
+  });
+
+  it('are hidden by the functions of a file', () =>
+    assertSameResults(
+      `fn zip(v: vector) = v / 2\nfn enumerate(k: count) = [(k, 1)]${training(STEP, 'for (a, b) in enumerate(2) { x = zip(x) + a + b }')}`,
+      training(STEP, 'x = x / 2 + 2 + 1'),
+    ));
+});
+
+describe('a tuple', () => {
+  it('is assigned in optimizers and problems', async () => {
+    await assertSameResults(
+      training(STEP, 'let p = (x, 2 * x)', 'p = (p[1], p[0])', 'x = p[0] - p[1] / 2'),
+      training(STEP, 'x = 2 * x - x / 2'),
+    );
+    await reportsOfText(`
+      problem fibonacci {
+        state w = [1]
+        let p = (0, sum(w))
+        for _ in 1 .. 5 { p = (p[1], p[0] + p[1]) }
+        loss = p[1]
+      }
+      experiment e { train fibonacci with sgd(0.1) for 1 steps  expect gradientNorm == 8 }`);
+  });
+});
+
+describe('short forms in the editor', () => {
+  const text = 'fn f(a = [1], k = 0) {\n  if 0 <= k < 1 { a[k] -= k }\n  return a\n}\n';
+
+  it('are formatted', () => assert.equal(createSourceFormatter()(text.replace(/ (<=|<|-=|=) /g, '$1')), text));
+
+  it('have one token and one edit for each name', async () => {
+    assert.equal((await tokensOf(text)).map((token) => token[0]).join(''), 'fakkakka');
+    assert.equal(await renamed(text.replace('[k', '[|k'), 'j'), text.replaceAll('k', 'j'));
+  });
 });

@@ -66,7 +66,7 @@ const VALUES: Readonly<Record<string, string>> = {
   'pow(2, 1 + 2)': '2 ^ (1 + 2)',
   '[k for k in range(4)]': '[k for k in 0 ..< 4]',
   '[k for k in range(1, 2 + 7, 2)]': '[k for k in 1 ..< 2 + 7 by 2]',
-  '8 // 2': '8 div 2',
+  '(4 + 4) // 2': '(4 + 4) div 2',
 };
 
 describe('words and units of other programs', () => {

@@ -75,6 +75,13 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'A quick fix writes a list.',
   },
   {
+    code: 'vary/single-value',
+    severity: 'warning',
+    when: 'a range has different ends but only one value, as in `vary lr = 0.001 .. 1`.',
+    why: 'The step is 1 by default, and `by 10` adds 10. The second value would be beyond the end.',
+    fix: 'Quick fixes write a factor such as `by *10`, or a number of values such as `in 5`.',
+  },
+  {
     code: 'vary/step',
     severity: 'error',
     when: 'a range of quantities with units has no step.',

@@ -1,6 +1,6 @@
 /** Text edits that add, replace and remove nodes, including their commas and lines. */
 
-import { type AstNode, AstUtils, type LangiumDocument, type TextDocument } from 'langium';
+import { type AstNode, AstUtils, CstUtils, type LangiumDocument, type TextDocument } from 'langium';
 import { Range, TextEdit } from 'vscode-languageserver';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { TriedFix } from '../../fixes/working-fixes.ts';
@@ -29,7 +29,8 @@ export function removeItem(node: AstNode, siblings: readonly AstNode[]): TextEdi
   const before = siblings[index - 1]?.$cstNode?.range.end;
   if (before) return [TextEdit.del(Range.create(before, range.end))];
   const after = siblings[index + 1]?.$cstNode?.range.start;
-  return [TextEdit.del(Range.create(range.start, after ?? range.end))];
+  const next = node.$cstNode && CstUtils.getNextNode(node.$cstNode, false);
+  return [TextEdit.del(Range.create(range.start, after ?? (next?.text === ',' ? next.range : range).end))];
 }
 
 /** Removes a statement, and its lines if nothing else is on them. */

@@ -12,6 +12,7 @@ import * as ast from '../../generated/ast.ts';
 import { sourceText } from '../../semantics/context.ts';
 import { descriptorOfCall, isOperation, type Operation, paramOfArgument } from '../../semantics/expectation.ts';
 import { spanOf } from '../../semantics/span.ts';
+import { inferredCountsAt, withRealDefault } from '../../semantics/values/mistakes/inferred-count.ts';
 import { leavesOf, nodesIn } from '../../syntax/walk-tree.ts';
 import type { DiagnosticData } from '../../validator.ts';
 import { addArguments, removeArgument, removeImplied, removeUnusedArgument } from './code-actions-arguments.ts';
@@ -37,6 +38,7 @@ const QUICK_FIXES: Readonly<Record<string, QuickFixesOf>> = {
   'algorithm/incorrect': declareChunks,
   'argument/duplicate': removeArgument,
   'argument/no-effect': removeUnusedArgument,
+  'argument/range': writeRealDefault,
   'argument/too-many': removeArgument,
   'argument/missing': addArguments,
   'axis/not-on-grid': addValue,
@@ -54,9 +56,11 @@ const QUICK_FIXES: Readonly<Record<string, QuickFixesOf>> = {
     [varyNamedPart, declareName, declareState, removeImplied].flatMap((fixesOf) => fixesOf(marked)),
   'search/goals': removeStatement,
   'search/nothing': searchInstead,
+  'search/range': writeRealDefault,
   'train/no-effect': removeUnusedArgument,
   'train/no-end': addEnd,
   'type/mismatch': varyList,
+  'value/range': writeRealDefault,
   'vary/form': writeList,
   'vary/step': addStep,
   'vary/values': removeValue,
@@ -75,6 +79,16 @@ export function quickFixesFor(
   const marked = { node: leaf.astNode, range, document, catalog };
   const { hint = '' } = (data ?? {}) as Partial<DiagnosticData>;
   return [...fixesFromHint(String(code), hint, marked), ...(quickFixesOf?.(marked) ?? [])];
+}
+
+/** Turns `lr = 1` into `lr = 1.0`, unless another file declares it. */
+function writeRealDefault({ node, document }: Marked): QuickFix[] {
+  return inferredCountsAt(node)
+    .filter((parameter) => AstUtils.getDocument(parameter) === document)
+    .map((parameter) => ({
+      title: `Declare \`${withRealDefault(parameter)}\``,
+      edits: insertAfter(nodesIn(parameter).filter(ast.isNumberLiteral)[0], '.0'),
+    }));
 }
 
 /** Adds the value to the list of its axis. */

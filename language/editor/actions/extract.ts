@@ -13,6 +13,7 @@ import { expectationAt, isOperation } from '../../semantics/expectation.ts';
 import { isCallee, resolveName } from '../../semantics/names/resolve.ts';
 import { spanOf } from '../../semantics/span.ts';
 import { canonicalText } from '../../semantics/values/canonical-text.ts';
+import { isWrittenExpression } from '../../syntax/lowering.ts';
 import { commentedStart } from '../commented-start.ts';
 import { insertAbove, insertLineAbove, type QuickFix, replaceNode } from './code-actions-edits.ts';
 import { freeName, USUAL_NAMES } from './free-name.ts';
@@ -45,7 +46,7 @@ function selectedExpression(
   );
   if (!around) return undefined;
   return AstUtils.streamAst(around)
-    .filter(ast.isExpression)
+    .filter(isWrittenExpression)
     .find((node) => {
       const span = spanOf(node);
       return span?.start === from && span.end === to;
@@ -149,7 +150,7 @@ function sameExpressions(node: ast.Expression, target: Target, catalog: Catalog)
   const text = canonicalText(node);
   const meanings = targetsIn(node);
   return AstUtils.streamAst(root ?? node)
-    .filter(ast.isExpression)
+    .filter(isWrittenExpression)
     .filter((other) => {
       if (other === node) return true;
       if (other.$type !== node.$type || canonicalText(other) !== text) return false;

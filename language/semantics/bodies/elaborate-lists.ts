@@ -1,6 +1,7 @@
 /** Lists in bodies, constants and columns: ranges, comprehensions and items. */
 
 import { AstUtils } from 'langium';
+import type { BodyBinding } from '../../../runtime/api/body.ts';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import { primed } from '../../../runtime/base/expr/substitute.ts';
 import * as ast from '../../generated/ast.ts';
@@ -12,15 +13,15 @@ import { asList } from '../methods/conversions.ts';
 import { resolveName } from '../names/resolve.ts';
 import { metricsAt } from '../operations/metrics-of.ts';
 import { BOOLEAN, describeType, fits, NUMBERS, PURE_NUMBER, type Type, UNKNOWN } from '../types.ts';
+import { checkConstantIndex } from '../values/check-constant-index.ts';
 import { elaborate, elaborateAs, elaborateInPlace, isDefined, literal } from '../values/elaborate-expression.ts';
+import { zippedLists } from '../values/zipped-lists.ts';
 import type { Local } from './body-locals.ts';
 import { declareLocal } from './declare-local.ts';
 import { indicesOf } from './items.ts';
 
-type Binding = { readonly name: string; readonly values: Expr };
-
 /** `r in 0 ..< n`, `(a, b) in [(0, 1), (0, 2)]`: declares the names with the types of the items. */
-export function elaborateIteration(node: ast.Iteration, context: Context): Binding | undefined {
+export function elaborateIteration(node: ast.Iteration, context: Context): BodyBinding | undefined {
   const { names, values } = node;
   const found = elaborateSequence(values, '`in`', context);
   const item = found.type.is === 'list' ? found.type.item : UNKNOWN;
@@ -29,8 +30,15 @@ export function elaborateIteration(node: ast.Iteration, context: Context): Bindi
     declareLocal(name, types?.[i] ?? UNKNOWN, context);
   });
   const name = nameOf(node, context);
-  return types && found.expr && name !== undefined ? { name, values: found.expr } : undefined;
+  if (!types || !found.expr || name === undefined) return undefined;
+  const unpacked = unpacksVectors(node, context) && names.map((one) => one.name);
+  return { name, values: found.expr, ...(unpacked && { unpacked }) };
 }
+
+const unpacksVectors = (node: ast.Iteration, { locals }: Context): boolean =>
+  node.names.length > 1 &&
+  node.names.some((name) => locals.get(name)?.is === 'vector') &&
+  zippedLists(node.values.start) !== undefined;
 
 function typesInTuple({ names }: ast.Iteration, item: Type, context: Context): readonly Type[] | undefined {
   if (item.is === 'unknown') return names.map(() => UNKNOWN);
@@ -62,7 +70,7 @@ function nameInPlan(variable: ast.Binding, { catalog }: Context): string {
 /** The value of a local name; one of several loop variables is an item of a tuple. */
 export function valueOfLocal(local: Local, context: Context): Expr {
   const { name, $container: parent } = local;
-  if (!ast.isIteration(parent)) return { op: 'name', name };
+  if (!ast.isIteration(parent) || unpacksVectors(parent, context)) return { op: 'name', name };
   const target: Expr = { op: 'name', name: nameOf(parent, context) ?? name };
   if (parent.names.length < 2) return target;
   return { op: 'index', target, indices: [literal(parent.names.findIndex((one) => one.name === name))] };
@@ -149,7 +157,7 @@ export function elaborateComprehension(node: ast.List, context: Context): Elabor
   const item = elaborateInPlace(node.items[0], context);
   const isWhole = bindings.every(isDefined) && item.expr && (!node.filter || filter);
   const expr: Expr | undefined = isWhole
-    ? { op: 'comprehension', item: item.expr!, bindings: bindings as Binding[], filter: filter ?? null }
+    ? { op: 'comprehension', item: item.expr!, bindings: bindings as BodyBinding[], filter: filter ?? null }
     : undefined;
   return { type: { is: 'list', item: item.type }, expr };
 }
@@ -183,6 +191,7 @@ export function elaborateItem(node: ast.Index, context: Context): Elaborated {
   });
   if (!target.expr || (type.is === 'unknown' && !hasUntypedItems(target.type)) || !indices.every(isDefined))
     return { type, expr: undefined };
+  checkConstantIndex(node, target.expr, indices, context);
   return { type, expr: { op: 'index', target: target.expr, indices } };
 }
 

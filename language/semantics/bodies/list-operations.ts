@@ -18,6 +18,7 @@ import { conform, elaborateAs, isDefined } from '../values/elaborate-expression.
 import { localsAround } from './body-locals.ts';
 import { hasUntypedItems } from './elaborate-lists.ts';
 import type { Target } from './elaborate-target.ts';
+import { elaborateZip } from './elaborate-zip.ts';
 import { isGraphCode } from './given-names.ts';
 
 export const itemTypeOf = (type: Type): Type => (type.is === 'list' ? type.item : UNKNOWN);
@@ -33,6 +34,7 @@ const ITEM_RULES: Readonly<Record<ListFunction['items'], { accepts(item: Type): 
 
 /** `first` is the first argument, if it has been elaborated to choose this overload. */
 export function elaborateListCall(node: ast.Call, fn: ListFunction, context: Context, first?: Elaborated): Elaborated {
+  if (fn.gives === 'tuples' || fn.gives === 'indexedItems') return elaborateZip(node, fn, context);
   const args = argumentsByParam(node, fn, context) as readonly ast.Argument[] | undefined;
   if (!args) return BROKEN;
   const values = args.map((argument, i) => {

@@ -41,6 +41,7 @@ export function resultTypeOf({ is, record }: Overload): Type {
     case 'primitive':
       return record.gives === 'number' ? PURE_NUMBER : VECTOR;
     case 'list':
+      if (record.gives === 'tuples' || record.gives === 'indexedItems') return GIVEN_TYPES.list;
       return record.gives === 'itemProduct' ? UNKNOWN : GIVEN_TYPES[record.gives];
     case 'network':
     case 'random':

@@ -15,6 +15,7 @@ import { descriptorOfCall, expectedOfAxis, STEP_COUNT, STEP_LIMIT } from '../exp
 import { replaceBy, simpleError, warning } from '../issues.ts';
 import { modelsOfCall } from '../operations/model-metrics.ts';
 import { literal } from '../values/elaborate-expression.ts';
+import { inferredCountsAt, realDefaultHint } from '../values/mistakes/inferred-count.ts';
 
 type Between = Extract<Searched, { form: 'between' }>;
 
@@ -48,7 +49,8 @@ export function elaborateBetween(
     return wrong(message, 'start above 0, or remove `log`', `${start} .. ${stop}`);
   }
   if (whole && !(Number.isInteger(from) && Number.isInteger(to))) {
-    return wrong(`\`${axis.name}\` is an integer, so the bounds of its range must be integers`);
+    const [hint] = inferredCountsAt(range).map(realDefaultHint);
+    return wrong(`\`${axis.name}\` is an integer, so the bounds of its range must be integers`, hint);
   }
   const integer = !whole && /^[\d_]+$/.test(start + stop) ? integerArgumentOf(axis, context) : undefined;
   if (integer) {

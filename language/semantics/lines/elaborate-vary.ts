@@ -16,6 +16,7 @@ import { elaborate, elaborateAs, elaborateInPlace, isDefined, literal } from '..
 import { mismatch } from '../values/mistakes/mismatch.ts';
 import { warnOfSplitNumbers } from '../values/mistakes/split-number.ts';
 import { cellNode } from './axis-items.ts';
+import { checkSingleValue } from './check-single-value.ts';
 import { withDistinctLabels } from './distinct-labels.ts';
 import { elaborateBetween, examplesOf, linesRead, withExamples } from './elaborate-search.ts';
 import { gridValues, isCalledAxis } from './labelled-axis.ts';
@@ -300,7 +301,7 @@ function rowsAreGood(node: ast.Vary, group: AxisGroup, context: Context): boolea
       context.report({ ...simpleError('vary/values', message, hint), spot: { node: again.node } });
       return false;
     }
-    rowsOf(group);
+    if (rowsOf(group).length === 1) checkSingleValue(node.values, group.values, context);
     return true;
   } catch (error) {
     if (!(error instanceof AxisValueError)) throw error;

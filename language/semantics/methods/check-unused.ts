@@ -94,6 +94,8 @@ export function checkUnused(body: Body, { nodes }: BodySource, context: Context)
   const affects = `never affects \`${results[0]}\` or a \`measure\``;
   for (const statement of unused) {
     const [node, name] = [nodes[statement.at], writtenBy(statement)];
+    // The stored index of an update is unused only if the update is.
+    if (statement.do === 'let' && ast.isAssignment(node)) continue;
     const local = declarationOf(node);
     const setsOther = ({ at }: BodyStatement): boolean => (declarationOf(nodes[at]) ?? local) !== local;
     const isUnused = local !== undefined && byName.get(name)?.every((one) => unused.has(one) || setsOther(one));

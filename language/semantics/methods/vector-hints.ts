@@ -8,7 +8,8 @@ import { updatesLet } from './check-unused.ts';
 
 /** How a state that is a vector would be declared as a number, if the expression reads or sets such a state. */
 export function numberState(node: ast.Expression | undefined): string | undefined {
-  if (ast.isComparison(node) || ast.isArithmetic(node)) return numberState(node.left) ?? numberState(node.right);
+  if (ast.isComparison(node) || ast.isArithmetic(node) || ast.isLogical(node))
+    return numberState(node.left) ?? numberState(node.right);
   const state = ast.isNameReference(node) ? node.target?.ref : undefined;
   if (!ast.isState(state) || state.type || !ast.isNumberLiteral(state.value)) return undefined;
   const declared = `state ${state.name}: real = ${sourceText(state.value)}`;

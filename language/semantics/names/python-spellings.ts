@@ -250,8 +250,6 @@ const LISTS: readonly Spelling[] = [
   // These repeat their argument, so a fix would draw a random list again for each item.
   ...hints(NETWORKS, {
     'shuffle|sample': '[list[i] for i in permutation(length(list))]',
-    enumerate: '[(i, list[i]) for i in 0 ..< length(list)]',
-    zip: '[(a[i], b[i]) for i in 0 ..< length(a)]',
     argsort: '[pair[1] for pair in sort([(list[i], i) for i in 0 ..< length(list)])]',
     'index|indexof': 'min([i for i in 0 ..< length(list) if list[i] == item])',
   }),

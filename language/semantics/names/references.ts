@@ -117,7 +117,7 @@ export class SynclineReferences extends DefaultReferences {
 }
 
 /** `undefined` for parameters of the catalog. */
-function declaredParameter(argument: ast.Argument): ast.Parameter | undefined {
+export function declaredParameter(argument: ast.Argument): ast.Parameter | undefined {
   const call = argument.$container;
   const callee = ast.isCall(call) && ast.isNameReference(call.callee) ? call.callee.target?.ref : undefined;
   const isCallable = ast.isFnDeclaration(callee) || ast.isKindDeclaration(callee);

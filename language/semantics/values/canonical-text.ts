@@ -1,5 +1,5 @@
 /**
- * An expression in canonical spelling, independent of white space and line breaks. It is used for labels of kinds and
+ * An expression in canonical spelling, independent of white space and trailing commas. It is used for labels of kinds and
  * texts of claims, so that formatting a file does not rename its results.
  */
 import { type AstNode, GrammarAST } from 'langium';
@@ -22,6 +22,7 @@ export function canonicalText(node: AstNode): string {
   for (const leaf of leavesOf(root)) {
     if (leaf.hidden || leaf.offset < span.start || leaf.end > span.end) continue;
     const token = isQuantity(leaf.grammarSource) ? spellQuantity(leaf.text) : leaf.text;
+    if (previous === ',' && (token === ')' || token === ']')) text = text.slice(0, -1);
     text += separator(previous, token, isSign) + token;
     isSign = token === '-' && (previous === '' || BEFORE_SIGN.test(previous));
     previous = token;

@@ -40,7 +40,7 @@ function hasLength(expr: Expr, length: number): boolean {
   return expr.op === 'list' && expr.items.length === length;
 }
 
-function knownLength({ type, expr }: Elaborated): number | undefined {
+export function knownLength({ type, expr }: Elaborated): number | undefined {
   if (type.is === 'list' && type.items) return type.items.length;
   const items = expr?.op === 'list' ? expr.items : constantOf(expr);
   return Array.isArray(items) ? items.length : undefined;

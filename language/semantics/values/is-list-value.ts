@@ -13,6 +13,7 @@ import { resultTypeOf } from '../functions/param-types.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 import { referredName } from '../names/referred-name.ts';
 import type { Type } from '../types.ts';
+import { zippedLists } from './zipped-lists.ts';
 
 export const isListValue = (value: ast.Expression | undefined): boolean => nestingOf(value, new Set()) > 0;
 
@@ -61,6 +62,8 @@ function nestingOf(node: AstNode | undefined, seen: Set<AstNode>): number {
     const values = node.$container.values?.start;
     const names = ast.isAxis(node) ? node.$container.axes : node.$container.names;
     if (names.length === 1) return Math.max(0, of(values) - 1);
+    const lists = zippedLists(values);
+    if (lists) return Math.max(0, of(lists[node.$containerIndex ?? 0]) - 1);
     const tuple = ast.isList(values) ? values.items[0] : undefined;
     return ast.isGroup(tuple) ? of(tuple.items[node.$containerIndex ?? 0]) : 0;
   }

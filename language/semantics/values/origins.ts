@@ -14,6 +14,7 @@ import { parameterOf } from '../bodies/parameter-of.ts';
 import { calleeName, findAxis } from '../expectation.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 import { referredName } from '../names/referred-name.ts';
+import { zippedLists } from './zipped-lists.ts';
 
 /** An expression, and how it was reached. */
 export interface Origin {
@@ -95,6 +96,10 @@ function sourcesOf(step: Step, options: OriginOptions): readonly Step[] | undefi
 }
 
 function sourcesOfCall(step: Step, call: ast.Call): readonly Step[] | undefined {
+  const [item, part, ...rest] = step.path;
+  // Without two indices, the call is not used as a list of tuples. It can be a kind of a plugin.
+  const lists = step.path.length > 1 ? zippedLists(call) : undefined;
+  if (lists) return (part === undefined ? lists : [lists[part]]).flatMap((list) => moveTo(step, list, [item, ...rest]));
   const name = calleeName(call) ?? '';
   const declarations = declarationsNamed(call, name);
   const fn = declarations.find(ast.isFnDeclaration);

@@ -35,7 +35,7 @@ export function compileStatements(
     spend(interpreter, runs.length);
     for (let i = 0; i < runs.length && !interpreter.isBreaking; i++) {
       interpreter.at = places[i];
-      watcher?.reach(interpreter.at, frame);
+      if (watcher && places[i] !== places[i - 1]) watcher.reach(interpreter.at, frame);
       runs[i](frame);
     }
   };

@@ -10,8 +10,8 @@ import { QUANTILE_PARAM } from './folds.ts';
 type List = readonly Value[];
 
 export interface ListFunction extends Signature {
-  /** `itemProduct`: a number with the product of the units of two lists. */
-  readonly gives: 'list' | 'item' | 'number' | 'itemProduct';
+  /** `itemProduct`: a number with the product of the units of two lists. `tuples`: one item of each list. */
+  readonly gives: 'list' | 'item' | 'number' | 'itemProduct' | 'tuples' | 'indexedItems';
   /** `ordered`: numbers, or lists or tuples of numbers. */
   readonly items: 'any' | 'ordered' | 'numbers';
   apply(...args: never[]): Value;
@@ -53,6 +53,29 @@ export const LIST_FUNCTIONS: readonly ListFunction[] = [
     gives: 'list',
     doc: 'The items in reverse order.',
     apply: (list: List) => list.toReversed(),
+  },
+  {
+    name: 'zip',
+    params: [
+      { ...LIST, name: 'a' },
+      { ...LIST, name: 'b', isVariadic: true, doc: 'One or more further lists of the same length.' },
+    ],
+    items: 'any',
+    gives: 'tuples',
+    doc: 'The tuples of the items with the same index: `for (a, b) in zip(first, second)`.',
+    apply(...lists: List[]) {
+      const mismatch = unequalLengths(lists.map((list) => list.length));
+      if (mismatch) throw new EvaluationError(mismatch);
+      return lists[0].map((_, i) => lists.map((list) => list[i]));
+    },
+  },
+  {
+    name: 'enumerate',
+    params: [LIST],
+    items: 'any',
+    gives: 'indexedItems',
+    doc: 'The pairs of an index, from 0, and its item: `for (i, item) in enumerate(list)`.',
+    apply: (list: List) => list.map((item, i) => [i, item]),
   },
   {
     ...ORDERING,
@@ -134,6 +157,16 @@ const UNPACKING: ListFunction = {
 export const unpackingMessage = (count: number, found: number | string): string =>
   `to unpack ${count} names, expected a tuple or a list of ${count} values, found ${found}`;
 
+/** The error of `zip` for lists with these lengths. */
+export function unequalLengths([first, ...others]: readonly number[]): string | undefined {
+  const other = others.find((length) => length !== first);
+  return other === undefined ? undefined : `\`zip\` takes lists of equal length, found ${first} and ${other} items`;
+}
+
+/** True of `zip` and `enumerate`. */
+export const givesTuples = (fn: ListFunction | undefined): boolean =>
+  fn?.gives === 'tuples' || fn?.gives === 'indexedItems';
+
 export const LIST_CALLS: ReadonlyMap<string, ListFunction> = new Map(
   [...LIST_FUNCTIONS, CONCATENATION, UNPACKING].map((fn) => [listCallName(fn.name), fn]),
 );
@@ -146,7 +179,9 @@ export function rearrangementOf(expr: Expr): ListFunction | undefined {
 
 /** Checks the arguments, and applies the function. */
 export const applyListFunction = ({ name, params, apply }: ListFunction, args: readonly unknown[]): Value =>
-  apply(...(args.map((arg, i) => (params[i].takes === 'list' ? asList(arg, name) : arg)) as never[]));
+  apply(
+    ...(args.map((arg, i) => ((params[i] ?? params.at(-1)).takes === 'list' ? asList(arg, name) : arg)) as never[]),
+  );
 
 /** The checker does not know the item type of a list that began as `[]`. */
 export function asList(value: unknown, what: string): List {

@@ -9,8 +9,15 @@ import { applyListFunction, type ListFunction } from './list-functions.ts';
 export function itemAt(list: Value, index: Value): Value {
   if (!Array.isArray(list)) throw new EvaluationError(`an index needs a list, found ${describeValue(list)}`);
   const place = asNumber(index, '[ ]');
-  if (Number.isInteger(place) && place >= 0 && place < list.length) return list[place];
-  throw new EvaluationError(`expected an index in 0 .. ${list.length - 1}, found ${place}${indexHint(place)}`);
+  const error = indexError(list.length, place);
+  if (error) throw new EvaluationError(error);
+  return list[place];
+}
+
+/** The message for an index that a list of this length does not have. */
+export function indexError(length: number, index: number): string | undefined {
+  if (Number.isInteger(index) && index >= 0 && index < length) return undefined;
+  return `expected an index in 0 .. ${length - 1}, found ${index}${indexHint(index)}`;
 }
 
 /** The end of an error message for Python's `path[-1]`, and for `leaf[h / 4]`; empty for other indices. */

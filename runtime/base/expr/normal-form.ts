@@ -8,6 +8,7 @@ import type { Expr, Value } from '../../api/expr.ts';
 import { isDeclaredCall, isRecursiveCall, listCallName } from './call-names.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate } from './evaluate.ts';
 import { exprOfValue } from './expr-of-value.ts';
+import { givesTuples, LIST_CALLS } from './list-functions.ts';
 import {
   conditional,
   MAX_UNROLLED_ITEMS,
@@ -196,10 +197,21 @@ class Normalizer implements PartialEvaluator {
       const [list, count] = expr.args;
       return list.op === 'list' && list.items.length === this.constantOf(count) ? list : undefined;
     }
+    if (givesTuples(LIST_CALLS.get(expr.fn))) return this.#tuples(expr);
     if (!isDeclaredCall(expr)) return ofLists(expr.fn, expr.args);
     const returned = ifSmall(this.#inline(expr));
     // A function may create longer lists than an expression.
     return returned && !this.assumesRequirements && addsRange(expr, returned) ? undefined : returned;
+  }
+
+  /** `zip([a, b], [c, d])` is `[(a, c), (b, d)]`. Unequal lengths are left to fail in the evaluation. */
+  #tuples({ fn, args }: CallExpr): Expr | undefined {
+    const lists = args.map((arg) => this.#itemsOf(arg));
+    if (!lists.every((list) => list !== undefined)) return undefined;
+    const [first] = lists;
+    if (first.length > MAX_UNROLLED_ITEMS || lists.some((list) => list.length !== first.length)) return undefined;
+    const columns = fn === listCallName('enumerate') ? [first.map((_, i) => exprOfValue(i)), first] : lists;
+    return { op: 'list', items: first.map((_, i) => ({ op: 'list', items: columns.map((column) => column[i]) })) };
   }
 
   #unroll(expr: Comprehension, variables: Variables): Expr | undefined {

@@ -35,10 +35,13 @@ export function mapParts(expr: Expr, replace: PartMapper): Expr {
     case 'span':
       return { ...expr, from: map(expr.from), to: map(expr.to), by: expr.by && map(expr.by) };
     case 'comprehension': {
-      const names = expr.bindings.map(({ name }) => name);
+      const names = namesBoundBy(expr.bindings);
       return {
         ...expr,
-        bindings: expr.bindings.map((one, i) => ({ ...one, values: replace(one.values, names.slice(0, i)) })),
+        bindings: expr.bindings.map((one, i) => ({
+          ...one,
+          values: replace(one.values, namesBoundBy(expr.bindings.slice(0, i))),
+        })),
         filter: expr.filter && replace(expr.filter, names),
         item: replace(expr.item, names),
       };
@@ -49,6 +52,9 @@ export function mapParts(expr: Expr, replace: PartMapper): Expr {
       return { ...expr, target: map(expr.target), args: expr.args.map(map) };
   }
 }
+
+const namesBoundBy = (bindings: Comprehension['bindings']): readonly string[] =>
+  bindings.flatMap(({ name, unpacked }) => unpacked ?? name);
 
 function mapValues(exprs: Readonly<Record<string, Expr>>, map: (part: Expr) => Expr): Record<string, Expr> {
   const mapped = { ...exprs };

@@ -203,6 +203,11 @@ export function lowerLoops(
     body(names);
     return;
   }
+  if (binding.unpacked && binding.values.op === 'call') {
+    const inner = (inside: Names): void => lowerLoops(rest, inside, builder, body, statements);
+    lowerZipLoop(binding.values, binding.unpacked, names, builder, inner);
+    return;
+  }
   const shared = lowerExpr(binding.values, names, builder);
   const values = iteratesCopy(binding.values, statements) ? read(builder.copied(shared)) : shared;
   const target = builder.variable(binding.name, values.form === 'vectors' ? 'vector' : 'plain');
@@ -211,3 +216,40 @@ export function lowerLoops(
   );
   builder.add({ do: 'for', target, values: single(values, '`for`', builder), body: inner });
 }
+
+/** A loop over `zip` or `enumerate` with vectors runs over the indices of copies of the lists. */
+function lowerZipLoop(
+  call: Of<'call'>,
+  unpacked: readonly string[],
+  names: Names,
+  builder: Builder,
+  body: (inside: Names) => void,
+): void {
+  const lists = call.args.map((arg) => builder.copied(lowerExpr(arg, names, builder)));
+  const index = builder.variable('', 'plain');
+  const temporaries = new Map([...lists, index].map((variable) => [variable.name, variable]));
+  // The same call on the indices checks the lengths.
+  const indices = indicesOf({ ...call, args: lists.map((list) => indicesOf(read(list).expr)) });
+  const values = lowerExpr(indices, temporaries, builder).expr;
+  const items = lists.map((list): Expr => ({ op: 'index', target: read(list).expr, indices: [read(index).expr] }));
+  const parts = unpacked.length > items.length ? [read(index).expr, ...items] : items;
+  const [inner] = builder.block(() => {
+    const inside = new Map(names);
+    for (const [i, name] of unpacked.entries()) {
+      const { expr, form } = lowerExpr(parts[i], temporaries, builder);
+      const target = builder.variable(name, form);
+      builder.add({ do: 'set', target, value: expr, declares: true });
+      inside.set(name, target);
+    }
+    body(inside);
+  });
+  builder.add({ do: 'for', target: index, values, body: inner });
+}
+
+const indicesOf = (list: Expr): Expr => ({
+  op: 'span',
+  from: { op: 'literal', value: 0 },
+  to: { op: 'call', fn: 'length', args: [list] },
+  by: null,
+  inclusive: false,
+});

@@ -57,7 +57,9 @@ export function visitScopes(
   visit: (statement: BodyStatement, names: readonly string[]) => void,
 ): readonly string[] {
   let names = outer;
-  for (const one of statements) {
+  for (const [i, one] of statements.entries()) {
+    // The stored index of an update is a part of that statement.
+    if (one.at === statements[i + 1]?.at) continue;
     visit(one, names);
     const inside = one.do === 'for' ? [...names, ...one.bindings.map(({ name }) => name)] : names;
     const blocks = one.do === 'if' ? [one.whenTrue, one.whenFalse] : 'body' in one ? [one.body] : [];

@@ -38,6 +38,7 @@ from .scalars import (
     span,
     sqrt,
     tanh,
+    zipped,
 )
 from .schedule import Schedule
 from .sparsifiers import TopK

@@ -116,3 +116,11 @@ def span(start: Any, end: Any, by: Any = 1, inclusive: bool = False) -> list[Any
     steps = float((end - start) / by)
     whole = math.floor(steps + 1e-9)
     return [start + i * by for i in range(whole + (inclusive or whole < steps - 1e-9))]
+
+
+def zipped(first: Sequence[Any], *others: Sequence[Any]) -> list[list[Any]]:
+    """Like `zip`, as a list of lists. Raises `ValueError` for unequal lengths."""
+    for other in others:
+        if len(other) != len(first):
+            raise ValueError(f"`zip` takes lists of equal length, found {len(first)} and {len(other)} items")
+    return [[item, *(other[i] for other in others)] for i, item in enumerate(first)]

@@ -97,6 +97,30 @@ describe('syncline dap', () => {
     assert.equal(await client.evaluate('sum(low .. high) * rate'), '0.5');
   });
 
+  itLong('stops once at an update in an algorithm', async () => {
+    client = startAdapter(`${SETUP}algorithm a {
+      let hits = [0]
+      hits[floor(random())] += 1
+      run allreduce 0 on 0 ..< n using direct
+    }
+    experiment e { allreduce 1 MiB on pod using a }`);
+    await client.start([{ at: 'hits[floor' }]);
+    assert.match(await client.move('next'), /run allreduce/);
+  });
+
+  itLong('stops once at an update, and reads chains and the vectors of `zip`', async () => {
+    client = startAdapter(`optimizer o {
+      for (w, g) in zip([0.5], [gradient]) {
+        x[floor(random())] += 1
+        x -= w * g
+      }
+    }\n${SETUP}${train('o')}`);
+    assert.match(await client.start([{ at: 'x[floor' }]), /x\[floor/);
+    assert.match(await client.move('next'), /x -= w/);
+    assert.equal(await client.evaluate('if 0 < w < 1 then w * g[0] else 0'), '-0.75');
+    await assert.rejects(client.evaluate('x += 1'), /cannot change a run/);
+  });
+
   itLong('stops in the functions of a method, whether they are inlined or called', async () => {
     const functions = `fn halved(v: vector) {\n  let half = v / 2\n  return half\n}
       fn bits(k: count) {\n  let count = 0\n  while 2 ^ count <= k { count = count + 1 }\n  return count\n}

@@ -116,3 +116,9 @@ export async function tokensOf(text: string): Promise<string[]> {
   }
   return found;
 }
+
+export async function renamed(marked: string, newName: string): Promise<string> {
+  const { document, position, uri } = await atCursor(marked);
+  const edit = await services.lsp.RenameProvider?.rename(document, { textDocument: { uri }, position, newName });
+  return TextDocument.applyEdits(document.textDocument, edit?.changes?.[uri] ?? []);
+}

@@ -1,12 +1,43 @@
+import assert from 'node:assert/strict';
+import { afterFirstFixes } from '../editor/offered-fixes.ts';
 import { expectIssues } from '../marks.ts';
 
 describe('a comment after a value', () => {
   it('is reported if it is the rest of a division', () =>
     expectIssues(`
-      let a = 7 // 2
-                ^^ warning comment/division \`//\` begins a comment, so \`2\` is not read; integer division is written \`7 div 2\`
+      let k = 7
+      let a = k // 2
+                ^^ warning comment/division \`//\` begins a comment, so \`2\` is not read; integer division is written \`k div 2\`
       let b = length([a, a]) // 2 * 3
                              ^^ warning comment/division
+    `));
+
+  it('is reported if it is one variable in scope', () =>
+    expectIssues(`
+      fn f(size: count, k: count) {
+        let a = size // k
+                     ^^ warning comment/division \`size div k\`
+        let b = size // k  # per rank
+                     ^^ warning comment/division
+        let c = size // later
+        let later = size // k of them
+        return a + b + c + later + k // k
+      }
+    `));
+
+  it('has a fix with spaces', async () =>
+    assert.equal(await afterFirstFixes('let k = 2\nlet a = 8\nlet b = a//k'), 'let k = 2\nlet a = 8\nlet b = a div k'));
+
+  it('is not reported after a literal, a kind or a keyword', () =>
+    expectIssues(`
+      let k = 8 // 16
+      let size = 64 MiB // 128
+      let sizes = [1, 2] // 4
+      optimizer o = sgd(1 / k) // k
+      experiment e {
+        train quadratic([1]) with o // 2
+          for 9 steps // 100
+      }
     `));
 
   it('is not reported if it has a word, or stands alone', () =>

@@ -8,6 +8,7 @@ import type { Layer } from '../../../api/problem.ts';
 import { type Compiled, compile, compileBounds, createSlots, slotOf } from '../../../base/compiler/compile-expr.ts';
 import { BodyError, createInterpreter, type Frame } from '../../../base/compiler/interpreter.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
+import { givesTuples, LIST_CALLS } from '../../../base/expr/list-functions.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import {
   allIn,
@@ -136,6 +137,10 @@ export function walkAverageStep(walk: Walk): void {
     if (expr.op !== 'span') {
       const list = expr.op === 'name' ? get(entryOf(expr).reads[0]) : constantOf(expr);
       if (isListExtent(list)) return { length: list.length, at: () => shapeIn(list) };
+      if (!list && expr.op === 'call' && givesTuples(LIST_CALLS.get(expr.fn))) {
+        const first = itemsOf(expr.args[0]);
+        return first && { length: first.length };
+      }
       return Array.isArray(list) ? list : expr.op === 'list' ? { length: expr.items.length } : undefined;
     }
     if (!entryOf(expr).reads.every(isConstant)) {

@@ -61,7 +61,6 @@ describe('Python in an algorithm', () => {
     ['if item not in list { }', 'false'],
     ['let x = [v for v in list if item in list]', 'true'],
     ['let x = diameter()', '2'],
-    ['let x = enumerate(list)', '[(0, 4), (1, 2), (2, 3)]'],
     ['let x = argsort(list)', '[1, 2, 0]'],
     ['let x = list.index(item)', '1'],
   ]) {
