@@ -5,7 +5,13 @@
 import type { Cell, ExperimentReport } from '../../runtime/api/report.ts';
 import { bestUnit, formatNumber, shownUnit } from '../../runtime/base/units/format.ts';
 import { boundIn, markBound, withBounds } from '../../runtime/charts/tables/bound-marks.ts';
-import { cellText, intervalIn, type ShownColumn, withUnitSystems } from '../../runtime/charts/tables/seed-means.ts';
+import {
+  cellText,
+  intervalIn,
+  lowerBoundIn,
+  type ShownColumn,
+  withUnitSystems,
+} from '../../runtime/charts/tables/seed-means.ts';
 import { COLUMN_FRAME, type DrawnColumn, drawTable, widthOf } from './draw-table.ts';
 
 /** Largest ratio of the values of a column with one unit: with four digits, the smallest value still has one. */
@@ -68,7 +74,7 @@ interface TableColumn extends DrawnColumn {
 function formatColumn(column: ShownColumn, rows: ExperimentReport['rows']): TableColumn {
   const { name } = column;
   const unit = shownUnit(column);
-  const cells = rows.map((row) => row[name] ?? null);
+  const cells = rows.map((row) => row[name] ?? lowerBoundIn(row, name) ?? null);
   const sizes = cells.flatMap((cell) => (typeof cell === 'number' && cell !== 0 ? [Math.abs(cell)] : []));
   const largest = sizes.reduce((a, b) => Math.max(a, b), 0);
   const smallest = sizes.reduce((a, b) => Math.min(a, b), largest);
@@ -79,7 +85,7 @@ function formatColumn(column: ShownColumn, rows: ExperimentReport['rows']): Tabl
     if (!shared) return cellText(rows[row], column);
     const interval = intervalIn(rows[row], name);
     const text = `${formatNumber(cell / shared.factor)}${interval ? ` ± ${formatNumber(interval / shared.factor, 2)}` : ''}`;
-    return markBound(text, boundIn(rows[row], name));
+    return rows[row][name] === null ? `> ${text}` : markBound(text, boundIn(rows[row], name));
   };
   return {
     name,

@@ -23,10 +23,11 @@ export function claimLabel(claim: ClaimResult): ClaimLabel {
   const figure = claim.measured === null ? verdict : `measured ${measuredText(claim)}`;
   const sentences = [exact ? `measured \`${exact}\`` : '', claim.detail].filter((sentence) => sentence !== '');
   const noise = claim.nWithinNoise ? ', within the noise' : '';
+  const resolution = claim.nWithinResolution ? ', within the resolution' : '';
   const luck = claim.oneSeed ? ', one seed' : '';
   return {
     verdict,
-    text: `${MARKS[verdict]} ${figure}${noise}${luck}`,
+    text: `${MARKS[verdict]} ${figure}${noise}${resolution}${luck}`,
     hover: `**${verdict}**: ${sentences.join('; ')}`,
   };
 }

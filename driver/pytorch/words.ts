@@ -77,7 +77,7 @@ const sending = (call: Call, ...options: readonly string[]): Code => ({
 
 function receive(call: Call): Code {
   call.scope.unit.changesReceivers = true;
-  return sending(call, `source=${call.args[1].text}`);
+  return { ...sending(call, `source=${call.args[1].text}`), compressed: call.args[0].compressed };
 }
 
 function localSamples({ scope }: Call): Code {

@@ -3,10 +3,9 @@
  * messages. Built-in optimizers are printed from their texts. Whatever a box cannot show, it names.
  */
 
-import type { AnyDescriptor, Catalog } from '../../runtime/api/descriptor.ts';
+import type { AnyDescriptor, Catalog, Category } from '../../runtime/api/descriptor.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
-import { argumentFor } from '../../runtime/bodies/written-heads.ts';
 import { createAnalyzer } from '../analyze.ts';
 import { elaborated } from '../document-analysis.ts';
 import type * as ast from '../generated/ast.ts';
@@ -14,6 +13,7 @@ import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
 import { primitiveOf, resolveName } from '../semantics/names/resolve.ts';
 import { algorithmBox, type BodyUse, printableBodies, referencesIn, showsAsynchrony } from './algorithm-box.ts';
 import type { Averaging } from './averaging.ts';
+import { type BoxText, boxTextOf } from './box-text.ts';
 import type { GradientSource } from './gradient-source.ts';
 import { givenArguments, kindText, methodsOf, type UsedArgument, type UsedKind } from './methods-of-experiment.ts';
 
@@ -43,18 +43,17 @@ export async function experimentBoxes(
   const methods = methodsOf(experiment, catalog);
   const hasOneWorker = methods.every((method) => method.hasOneWorker);
 
-  async function sourceOf(used: UsedKind, ofServer: string | undefined): Promise<Source | undefined> {
+  async function sourceOf(used: UsedKind, boxText: BoxText | undefined): Promise<Source | undefined> {
     const { kind, category, body } = used;
     const own = body && declared.find((one) => one.name === kind && one.category === category);
     if (own) return { declaration: own, file };
-    const written = category === 'optimizer' && (ofServer ?? catalog.find(category, kind)?.written);
     let source: Source | undefined;
-    if (!written) return undefined;
-    await analyze(written, `memory:/${kind}.syncline`, (document) => {
+    if (!boxText) return undefined;
+    await analyze(boxText.written, `memory:/${kind}.syncline`, (document) => {
       const text = elaborated(document, catalog);
       const [declaration] = printableBodies(text)
         .filter((one) => one.category === category)
-        .sort((a, b) => uncovered(used, a).length - uncovered(used, b).length);
+        .sort((a, b) => uncovered(used, a, boxText).length - uncovered(used, b, boxText).length);
       source = declaration && { declaration, file: text };
     });
     return source;
@@ -77,8 +76,11 @@ export async function experimentBoxes(
     around?: readonly string[],
   ): Promise<void> {
     const descriptor = kind.body ? undefined : catalog.find(kind.category, kind.kind);
-    const server = gradients.ahead && descriptor?.category === 'optimizer' ? descriptor.serverBox : undefined;
-    const source = await sourceOf(kind, server?.written);
+    const boxText =
+      descriptor?.category === 'optimizer'
+        ? boxTextOf(descriptor, Boolean(gradients.ahead), (name) => categoryOf(kind, name))
+        : undefined;
+    const source = await sourceOf(kind, boxText);
     const differences = differencesOf(descriptor, kind, workers);
     const averaging =
       source && workers && differences.length === 0 && onlyAverages(source, catalog)
@@ -97,13 +99,23 @@ export async function experimentBoxes(
         notes.add(`the box of \`${kind.kind}\` is printed from its text: ${doc}`);
     }
     if (source) {
-      const textOf = (param: string): string | undefined => kind.args.get(kind.body ? param : argumentFor(param))?.text;
-      const omitted = [...(around ?? []), ...uncovered(kind, source.declaration), ...ofWorkers, ...differences];
+      const textOf = (param: string): string | undefined => {
+        const argument = boxText?.argumentOf(param) ?? param;
+        return !boxText || isCovered(kind, argument, source.declaration, boxText)
+          ? kind.args.get(argument)?.text
+          : undefined;
+      };
+      const omitted = [
+        ...(around ?? []),
+        ...(boxText ? uncovered(kind, source.declaration, boxText) : []),
+        ...ofWorkers,
+        ...differences,
+      ];
       const { isDeterministic } = gradients;
       const title = titleOf(descriptor, kind, gradients);
       print(source, {
         label: kind.kind,
-        message: server?.message,
+        message: boxText?.message,
         title,
         isDeterministic,
         ahead,
@@ -143,8 +155,18 @@ function titleOf(
 }
 
 /** The arguments of a built-in kind for which its text has no parameter. */
-const uncovered = (kind: UsedKind, { parameters }: ast.KindDeclaration): readonly string[] =>
-  kind.body ? [] : givenArguments(kind, (argument) => !parameters.some(({ name }) => argumentFor(name) === argument));
+const uncovered = (kind: UsedKind, declaration: ast.KindDeclaration, text: BoxText): readonly string[] =>
+  givenArguments(kind, (argument) => !isCovered(kind, argument, declaration, text));
+
+/** A parameter for a number cannot show a component. */
+function isCovered(kind: UsedKind, argument: string, { parameters }: ast.KindDeclaration, text: BoxText): boolean {
+  const category = categoryOf(kind, argument);
+  return parameters.some(
+    ({ name, type }) => text.argumentOf(name) === argument && (!category || type?.name === category),
+  );
+}
+
+const categoryOf = ({ args }: UsedKind, argument: string): Category | undefined => args.get(argument)?.kind?.category;
 
 const writtenDifferencesOf = (descriptor: AnyDescriptor | undefined) =>
   descriptor?.category === 'optimizer' ? (descriptor.writtenDifferences ?? []) : [];

@@ -46,6 +46,10 @@ export interface Lead {
   readonly difference?: number;
   /** Half the width of its 95 % confidence interval over paired seeds. */
   readonly interval?: number;
+  /** The lead is `better` by the test of logarithms, although the interval includes 0. */
+  readonly isByLogarithms?: true;
+  /** The lead is `unclear`, because it depends on where runs arrived between two tests of their target. */
+  readonly isWithinResolution?: true;
 }
 
 export interface RankedCandidate {
@@ -53,7 +57,7 @@ export interface RankedCandidate {
   readonly axes: Readonly<Record<string, AxisValue>>;
   /** The mean over the seeds. A miss enters with its cost, as a lower bound. */
   readonly value: number | null;
-  /** For an arrival at a step that was not stored: a sample before it. `value` is then an upper bound. */
+  /** For an arrival at a step that was not stored or tested: a sample or test before it. `value` is then an upper bound. */
   readonly earliest?: number;
   readonly shortfall?: Shortfall;
   /** Absent for the first candidate. */

@@ -5,7 +5,6 @@
 
 import type { BinaryOperator, Expr, Value } from '../api/expr.ts';
 import type { Column } from '../api/plan.ts';
-import type { SeedDifference } from '../api/report.ts';
 import { asBoolean, EvaluationError, evaluate } from '../base/expr/evaluate.ts';
 import { OPERATORS } from '../base/expr/operators.ts';
 import { type Missing, NoValue, type PointScope } from '../base/expr/point-scope.ts';
@@ -13,11 +12,11 @@ import { sameValue } from '../base/expr/same-value.ts';
 import { compareTolerantly } from '../base/expr/tolerant.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { equalWithinRounding } from '../base/numbers/rounding.ts';
-import { type Comparison, decidingSides, holdsFor } from './statistics/bounds.ts';
-import type { DifferenceAt } from './statistics/seed-noise.ts';
+import { type Comparison, decideByBounds, holdsFor } from './statistics/bounds.ts';
+import type { Doubts, DoubtsAt } from './statistics/doubts.ts';
 
 export type Assessment =
-  | {
+  | (Doubts & {
       readonly known: true;
       readonly holds: boolean;
       /** Difference of both sides relative to the larger one; negative or 0 if the condition does not hold. */
@@ -33,15 +32,13 @@ export type Assessment =
       readonly unit: string;
       /** Left sides of the other comparisons of an `and` or `or`. */
       readonly others?: readonly Amount[];
-      /** Of the deciding comparison, over seeds. */
-      readonly difference?: SeedDifference;
-      /** Whether `holds` depends on a comparison that is within the noise of the seeds. */
-      readonly isWithinNoise?: boolean;
+      /** The expression of `measured`, and its point. */
+      readonly source?: readonly [expr: Expr, point: number];
       /** Present if the condition holds at the likely values of a plan, but not at this end of their ranges. */
       readonly atEnds?: Assessment;
       /** Present if a side is only a bound, because this value is missing. */
       readonly bounded?: Missing;
-    }
+    })
   | {
       /** A value is missing, so the condition is undecided. */
       readonly known: false;
@@ -56,6 +53,7 @@ export type Known = Extract<Assessment, { known: true }>;
 export interface Amount {
   readonly value: number;
   readonly limit: number | undefined;
+  readonly source: Known['source'];
   readonly unit: string;
 }
 
@@ -64,13 +62,13 @@ export function assess(
   condition: Expr,
   scope: PointScope,
   columns: readonly Column[],
-  differenceAt?: DifferenceAt,
+  doubtsAt?: DoubtsAt,
 ): Assessment {
   try {
-    return assessKnown(condition, scope, columns, differenceAt);
+    return assessKnown(condition, scope, columns, doubtsAt);
   } catch (error) {
     if (error instanceof NoValue)
-      return byBounds(condition, scope, error.missing, differenceAt) ?? undecided(error.missing);
+      return byBounds(condition, scope, error.missing, doubtsAt) ?? undecided(error.missing);
     if (error instanceof EvaluationError) return undecided(error.message);
     throw error;
   }
@@ -81,22 +79,43 @@ function byBounds(
   condition: Expr,
   scope: PointScope,
   missing: Missing,
-  differenceAt: DifferenceAt | undefined,
+  doubtsAt: DoubtsAt | undefined,
 ): Known | undefined {
   if (!missing.isLost || condition.op !== 'binary' || !isComparison(condition.operator)) return undefined;
-  const sides = decidingSides(condition, scope);
-  if (!sides) return undefined;
-  const found = compareSides(condition, ...sides);
+  const decided = decideByBounds(condition, scope);
+  if (!decided) return undefined;
+  const { holds, sides } = decided;
+  const found: Known = { ...compareSides(condition, ...sides), holds, source: [condition.left, scope.index] };
   const isShown = Number.isFinite(sides[1]) && namesIn(condition.right).size > 0;
   // The recorded costs are lower bounds for each seed, so their noise is the noise of the bound.
-  const difference = differenceAt?.(condition, scope.index);
-  const noise = difference && sides.every(Number.isFinite) && { difference, isWithinNoise: difference.isWithinNoise };
-  return { ...found, ...(isShown && { against: sides[1] }), ...noise, bounded: missing };
+  const doubts = sides.every(Number.isFinite) && doubtsAt?.(condition, scope.index);
+  return { ...found, ...(isShown && { against: sides[1] }), ...doubts, bounded: missing };
 }
 
 function undecided(missing: Missing | string): Assessment {
   const isPending = typeof missing === 'object' && missing.reason === 'pending';
   return { known: false, reason: isPending ? 'pending' : 'missing', missing };
+}
+
+const MIRRORED: Readonly<Partial<Record<BinaryOperator, BinaryOperator>>> = {
+  '<': '>',
+  '<=': '>=',
+  '>': '<',
+  '>=': '<=',
+};
+
+/** Turns `1 ms < time` into `time > 1 ms`, because an assessment calls the left side the measured one. */
+export function withMeasuredFirst(condition: Expr, readsResults: (side: Expr) => boolean): Expr {
+  const turn = (part: Expr): Expr => withMeasuredFirst(part, readsResults);
+  if (condition.op === 'unary') return { ...condition, value: turn(condition.value) };
+  if (condition.op === 'at') return { ...condition, target: turn(condition.target) };
+  if (condition.op !== 'binary') return condition;
+  const { operator, left, right } = condition;
+  if (!isComparison(operator)) return { ...condition, left: turn(left), right: turn(right) };
+  const [ofLeft, ofRight] = [left, right].map((side) => Number(readsResults(side)) + Number(namesIn(side).size > 0));
+  return ofLeft < ofRight
+    ? { ...condition, operator: MIRRORED[operator] ?? operator, left: right, right: left }
+    : condition;
 }
 
 /** The assessment closer to failing: missing values first, then false conditions, then smaller margins. */
@@ -108,9 +127,9 @@ function assessKnown(
   condition: Expr,
   scope: PointScope,
   columns: readonly Column[],
-  differenceAt: DifferenceAt | undefined,
+  doubtsAt: DoubtsAt | undefined,
 ): Assessment {
-  const ofPart = (part: Expr, at = scope): Assessment => assess(part, at, columns, differenceAt);
+  const ofPart = (part: Expr, at = scope): Assessment => assess(part, at, columns, doubtsAt);
   if (condition.op === 'binary') {
     const { operator, left, right } = condition;
     if (operator === 'and' || operator === 'or') {
@@ -119,14 +138,12 @@ function assessKnown(
     }
     if (isComparison(operator)) {
       const missing = scope.firstMissing(right, left);
-      if (missing) return byBounds(condition, scope, missing, differenceAt) ?? undecided(missing);
+      if (missing) return byBounds(condition, scope, missing, doubtsAt) ?? undecided(missing);
       const limit = evaluate(right, scope);
       const found = compareSides(condition, evaluate(left, scope), limit);
       const isShown = typeof limit === 'number' && Number.isFinite(limit) && namesIn(right).size > 0;
-      const shown = isShown ? { ...found, against: limit } : found;
-      const isOrder = operator !== '==' && found.measured !== null;
-      const difference = isOrder ? differenceAt?.(condition, scope.index) : undefined;
-      return difference ? { ...shown, difference, isWithinNoise: difference.isWithinNoise } : shown;
+      const doubts = found.measured !== null && doubtsAt?.(condition, scope.index);
+      return { ...found, source: [left, scope.index], ...(isShown && { against: limit }), ...doubts };
     }
   }
   if (condition.op === 'unary' && condition.operator === 'not') return negate(ofPart(condition.value));
@@ -145,12 +162,20 @@ function assessKnown(
 function both(a: Assessment, b: Assessment): Assessment {
   if (a.known && b.known) {
     const [decides, other] = compare(a, b) <= 0 ? [a, b] : [b, a];
-    const others = [...(decides.others ?? []), ...figuresOf(other)];
+    const shown = figuresOf(decides);
+    const others = [
+      ...(decides.others ?? []),
+      ...figuresOf(other).filter((one) => !shown.some((own) => isSameAmount(own, one))),
+    ];
     // One side that is clearly false decides; both must be clear for the whole to hold.
-    const isWithinNoise = decides.holds
-      ? a.isWithinNoise || b.isWithinNoise
-      : [a, b].every((side) => side.holds || side.isWithinNoise);
-    return { ...decides, ...(others.length > 0 && { others }), isWithinNoise };
+    const deciding = [a, b].filter((side) => side.holds === decides.holds);
+    const isOpen = decides.holds || deciding.every((side) => side.isWithinNoise || side.isWithinResolution);
+    return {
+      ...decides,
+      ...(others.length > 0 && { others }),
+      isWithinNoise: isOpen && deciding.some((side) => side.isWithinNoise),
+      isWithinResolution: isOpen && deciding.some((side) => side.isWithinResolution),
+    };
   }
   const [known, unknown] = a.known ? [a, b] : [b, a];
   if (known.known && !known.holds) return known;
@@ -159,8 +184,11 @@ function both(a: Assessment, b: Assessment): Assessment {
   return !a.known && a.reason === 'pending' ? a : b;
 }
 
-function figuresOf({ measured, limit, unit, others = [] }: Known): readonly Amount[] {
-  return measured === null ? others : [{ value: measured, limit, unit }, ...others];
+const isSameAmount = (a: Amount, b: Amount): boolean =>
+  a.value === b.value && JSON.stringify(a.source) === JSON.stringify(b.source);
+
+function figuresOf({ measured, limit, unit, source, others = [] }: Known): readonly Amount[] {
+  return measured === null ? others : [{ value: measured, limit, unit, source }, ...others];
 }
 
 function negate(a: Assessment): Assessment {

@@ -42,5 +42,5 @@ export function withCurvesOfFailures(experiment: Experiment, records: readonly R
     const metrics = experiment.charts.length > 0 ? {} : { elapsedTime: curve.values.wallClock?.at(-1) ?? null };
     return { ...record, type: 'summary', metrics: metrics as Record<string, number | null> };
   });
-  return collectResults(experiment, drawn, results.nFinished < results.finished.length);
+  return collectResults(experiment, drawn, results.nFinished < results.finished.length ? 'skipped' : 'pending');
 }

@@ -3,7 +3,6 @@
 import type { ChartData, ChartDescriptor, FigureInfo, ListedFigure, SampleGroup } from '../api/chart.ts';
 import type { MeasuredRow } from '../api/measurement.ts';
 import type { Chart, Experiment, Figure } from '../api/plan.ts';
-import type { ChartSeries } from '../api/report.ts';
 import { textsOf } from '../charts/build/params.ts';
 import { networkDetail } from '../charts/network/network-detail.ts';
 import { distinguishingAxes, type Group, groupsOf, PLACE } from './chart-groups.ts';
@@ -28,8 +27,8 @@ interface SharedByParts {
   readonly siblings: readonly Figure[];
   /** Receives the facts of the groups that are curves. */
   readonly curves: Map<SampleGroup, CurveFacts>;
-  /** Receives the axis values of each group, in order. */
-  readonly axesOfGroups?: ChartSeries['axes'][];
+  /** Receives the axis values and the points of each group, in order. */
+  readonly sources?: Group[];
 }
 
 /** The evaluated figures of a chart. */
@@ -38,7 +37,7 @@ export function chartData(
   kind: ChartDescriptor,
   results: Results,
   experiment: Experiment,
-  { pointsRead, siblings, curves, axesOfGroups }: SharedByParts = {
+  { pointsRead, siblings, curves, sources }: SharedByParts = {
     pointsRead: new Set(),
     siblings: [],
     curves: new Map(),
@@ -71,7 +70,7 @@ export function chartData(
     };
   };
   const own = groups([...amounts, ...siblings], context);
-  for (const group of own) axesOfGroups?.push(group.axes);
+  for (const group of own) sources?.push(group);
   const detail = networkDetail(kind, chart.args);
   return {
     title: chart.title,

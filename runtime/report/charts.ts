@@ -18,11 +18,15 @@ import { joinTables } from '../charts/build/summary.ts';
 import { joinFacets } from '../charts/drawing/facets.ts';
 import { goalOf } from '../charts/drawing/metric-goal.ts';
 import { COLUMN_WIDTHS } from '../charts/files/figure-size.ts';
+import { isSummary } from '../charts/tables/summary-table.ts';
 import { CHART_KINDS } from '../plugins/chart-kinds.ts';
 import { withBandLimits } from './band-limits.ts';
 import { chartData, infoOf } from './chart-data.ts';
 import { facetsOver } from './chart-facets.ts';
+import type { Group } from './chart-groups.ts';
 import { noteOnBisection } from './chart-networks.ts';
+import { createScores } from './comparison/scores.ts';
+import { withCostRanges } from './comparison/table-ranges.ts';
 import { NOTE_ON_LATE_SAMPLES } from './curves/bytes-sent.ts';
 import type { CurveFacts } from './curves/curve-samples.ts';
 import { withCurveSummaries } from './curves/curve-summaries.ts';
@@ -37,6 +41,7 @@ import { countMissing, withGaps } from './missing-values.ts';
 import type { Results } from './results.ts';
 import { NOTE_ON_ROUGH_LINE } from './rough-values.ts';
 import { chartsOfQuantities, withCommonAxis } from './several-quantities.ts';
+import { isIncomplete } from './statistics/outcomes.ts';
 import { isCostUnderBudget } from './training-target.ts';
 import { withUnreached } from './unreached-marks.ts';
 
@@ -54,13 +59,14 @@ export function createChart(written: Chart, place: number, results: Results, exp
   const groups: SampleGroup[] = [];
   const dataOf: DataOf = (own, shown) => {
     const parts = chartsOfQuantities(own, shown).map(({ chart: ofQuantity, quantity }): PlotData => {
-      const axesOfGroups: ChartSeries['axes'][] = [];
-      const data = chartData(ofQuantity, kind, shown, experiment, { pointsRead, siblings, curves, axesOfGroups });
+      const sources: Group[] = [];
+      const data = chartData(ofQuantity, kind, shown, experiment, { pointsRead, siblings, curves, sources });
       groups.push(...data.groups);
       return {
         data: quantity ? namedAfter(quantity, data) : data,
         facts: data.groups.map((group) => curves.get(group)),
-        identities: axesOfGroups.map((axes) => ({ ...(axes && { axes }), ...(quantity && { quantity }) })),
+        points: sources.map(({ points }) => points),
+        identities: sources.map(({ axes }) => ({ ...(axes && { axes }), ...(quantity && { quantity }) })),
       };
     });
     return joinQuantities(parts);
@@ -71,6 +77,7 @@ export function createChart(written: Chart, place: number, results: Results, exp
       kind,
       separateAxes ? { ...results, separateAxes } : results,
       dataOf,
+      experiment,
     );
   const model =
     siblings.length > 0
@@ -125,6 +132,8 @@ interface PlotData {
   readonly data: ChartData;
   /** For each group that is a curve. */
   readonly facts: readonly (CurveFacts | undefined)[];
+  /** The grid points of each group. */
+  readonly points: readonly (readonly number[])[];
   /** What each group stands for. */
   readonly identities: readonly Pick<ChartSeries, 'axes' | 'quantity'>[];
 }
@@ -144,15 +153,31 @@ const joinQuantities = (parts: readonly PlotData[]): PlotData => ({
     measured: parts.flatMap(({ data }) => data.measured),
   },
   facts: parts.flatMap(({ facts }) => facts),
+  points: parts.flatMap(({ points }) => points),
   identities: parts.flatMap(({ identities }) => identities),
 });
 
 type DataOf = (chart: Chart, results: Results) => PlotData;
 
-function modelOf(chart: Chart, kind: ChartDescriptor, results: Results, dataOf: DataOf): ChartModel {
+function modelOf(
+  chart: Chart,
+  kind: ChartDescriptor,
+  results: Results,
+  dataOf: DataOf,
+  experiment: Experiment,
+): ChartModel {
   const { facet, ...args } = chart.args;
   const values = chartValues(withCommonAxis(chart), results);
-  if (facet?.is !== 'axis') return plotOf(kind, values, dataOf(chart, results), results, true);
+  if (facet?.is !== 'axis') {
+    const plot = dataOf(chart, results);
+    const model = plotOf(kind, values, plot, results, true);
+    const expr = args.value?.is === 'figure' && args.value.figure.expr;
+    if (!isSummary(model) || !results.costs || !expr || !results.quantities.readsCost(results.quantities.resolve(expr)))
+      return model;
+    const scoreAt = createScores({ experiment, results, planned: experiment }, expr);
+    const summary = withCostRanges(model.summary, pointsOfCells(kind, values, plot, results), scoreAt);
+    return { ...model, summary };
+  }
   const facets = facetsOver(facet.name, results).map((one) => ({
     ...one,
     ...dataOf({ ...chart, args }, one.results),
@@ -180,11 +205,25 @@ function modelOf(chart: Chart, kind: ChartDescriptor, results: Results, dataOf: 
 
 type Values = Readonly<Record<string, unknown>>;
 
+/** Lets the kind arrange the grid points as it has arranged their values. */
+function pointsOfCells(
+  kind: ChartDescriptor,
+  values: Values,
+  { data, points }: PlotData,
+  { isComplete }: Results,
+): HeatmapModel['cells'] {
+  const groups = data.groups.map(({ name, samples }, g) => {
+    const sampled = points[g].filter(isComplete);
+    return { name, samples: samples.map((sample, i) => ({ values: { ...sample.values, value: sampled[i] ?? null } })) };
+  });
+  return (kind.build(values as never, { ...data, groups }) as HeatmapModel).cells;
+}
+
 /** `isAlone` is `false` in a grid, whose sentence compares only last values. */
 function plotOf(
   kind: ChartDescriptor,
   values: Values,
-  { data, facts, identities }: PlotData,
+  { data, facts, identities }: Omit<PlotData, 'points'>,
   results: Results,
   isAlone: boolean,
 ): ChartModel {
@@ -192,12 +231,13 @@ function plotOf(
   if (model.kind === 'heatmap') {
     const hasAllSeeds = results.nFinished === results.finished.length;
     if (!model.summary) return model;
-    if (!hasAllSeeds) return { ...model, summary: { ...model.summary, ...seedRange(results) } };
+    const seeds = seedRange(results, model.summary.outcomes !== undefined);
+    if (!hasAllSeeds) return { ...model, summary: { ...model.summary, ...seeds } };
     const valued = data.groups.flatMap(({ samples }) =>
       samples.filter(({ values }) => typeof values.value === 'number'),
     );
     const isStatistic = results.nRepeats > 1 && valued.length > 0 && valued.every(({ spread }) => !spread);
-    return { ...model, summary: { ...model.summary, ...(isStatistic && { isStatistic }), nSeeds: results.nRepeats } };
+    return { ...model, summary: { ...model.summary, ...(isStatistic && { isStatistic }), ...seeds } };
   }
   const series = model.series.map((one, i) => {
     const { chosen, endsEarly, samples }: Partial<SampleGroup> = (one.role === undefined && data.groups[i]) || {};
@@ -211,10 +251,15 @@ function plotOf(
 }
 
 /** The numbers of seeds of the points that have results. */
-function seedRange({ grid, isComplete, repeatsOf }: Results): Pick<TableSummary, 'nSeeds' | 'minSeeds'> {
+function seedRange(
+  { grid, isComplete, nRunsAt, outcomesAt }: Results,
+  hasOutcomes: boolean,
+): Pick<TableSummary, 'nSeeds' | 'minSeeds'> {
   const points = Array.from({ length: grid.nPoints }, (_, point) => point).filter(isComplete);
   if (points.length === 0) return {};
-  const [minSeeds, nSeeds] = extent(points.map((point) => repeatsOf(point).length));
+  // Cells with incomplete runs state their own counts.
+  const valued = points.filter((point) => !outcomesAt(point).some(isIncomplete));
+  const [minSeeds, nSeeds] = extent((valued.length > 0 && hasOutcomes ? valued : points).map(nRunsAt));
   return { nSeeds, ...(minSeeds < nSeeds && { minSeeds }) };
 }
 

@@ -103,7 +103,9 @@ function chosenChart(written: Chart, choice: ChartChoice | ChartLine['args'], ex
     ...Object.fromEntries(entries.map(([param, value]) => [param, argument(params[param], value, experiment)])),
   };
   const args = argumentsFor(params, given);
-  return { ...written, kind: name, title: dropped.has('title') ? drawnFigures(args) : written.title, args };
+  // Other arguments need a new decision between curves and final values.
+  const { drawsCurves: _, ...undecided } = written;
+  return { ...undecided, kind: name, title: dropped.has('title') ? drawnFigures(args) : written.title, args };
 }
 
 /** The arguments that a kind of chart takes, with its defaults. */

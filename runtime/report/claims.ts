@@ -14,7 +14,7 @@ import { namesIn } from '../base/expr/walk.ts';
 import { digitsBeside } from '../base/units/distinct-digits.ts';
 import { DIGITS, formatQuantity } from '../base/units/format.ts';
 import { systemOf, unitBesideLimit } from '../base/units/measured-text.ts';
-import { type Assessment, assess, type Known, worse } from './assess.ts';
+import { type Assessment, assess, type Known, withMeasuredFirst, worse } from './assess.ts';
 import { bytesOfClaim } from './byte-system.ts';
 import { freeAxes } from './free-axes.ts';
 import { assessAtEnds, hasRanges } from './plans/ends-of-ranges.ts';
@@ -22,9 +22,10 @@ import { axisValueAt, type Results } from './results.ts';
 import { assessAtBisectionBounds, readsBisection } from './statistics/bisection-bounds.ts';
 import { valueOrMissing } from './statistics/bounds.ts';
 import { noteOnAveraging, noteOnDirection } from './statistics/claim-notes.ts';
+import { createDoubts } from './statistics/doubts.ts';
 import { describeOutcomes } from './statistics/outcomes.ts';
 import { anyDependsOnSeed } from './statistics/randomness.ts';
-import { createDifferences, describeDifference } from './statistics/seed-noise.ts';
+import { describeDifference } from './statistics/seed-noise.ts';
 import { describeTuning } from './statistics/tuned-sides.ts';
 
 /** `place` is the position of the claim in the source. */
@@ -37,10 +38,12 @@ export function judge(written: Claim, results: Results, experiment: Experiment, 
   let worst: Verdict | undefined;
   let nPoints = 0;
   let nWithinNoise = 0;
+  let nWithinResolution = 0;
   for (const verdict of verdicts(claim, results, columns, free)) {
     points.push(verdict.point);
     if (fails(verdict)) nPoints++;
     if (verdict.assessment.known && verdict.assessment.isWithinNoise) nWithinNoise++;
+    if (verdict.assessment.known && verdict.assessment.isWithinResolution) nWithinResolution++;
     if (!worst || worse(worst.assessment, verdict.assessment) !== worst.assessment) worst = verdict;
   }
   if (!worst) {
@@ -90,6 +93,9 @@ export function judge(written: Claim, results: Results, experiment: Experiment, 
       assessment.isByRounding && 'both sides are equal up to rounding errors',
       ...aboutRanges(assessment, experiment),
       ...(isUntested ? ['one seed cannot show significance'] : noise),
+      nWithinResolution > 0 &&
+        `within the resolution of \`every\`${of > 1 ? ` at ${nWithinResolution} of ${of} points` : ''}`,
+      claim.isSignificant && assessment.needsLogarithms && LOGARITHMS,
       bound,
       averaging,
       luck && !isUntested && ONE_SEED,
@@ -100,9 +106,13 @@ export function judge(written: Claim, results: Results, experiment: Experiment, 
     ...luck,
     ...(difference && difference.interval > 0 && { difference }),
     ...(nWithinNoise > 0 && { nWithinNoise }),
+    ...(nWithinResolution > 0 && { nWithinResolution }),
     ...(measured !== null && sidesOf(claim, results.scopeAt(point))),
   };
 }
+
+const LOGARITHMS =
+  'the values span orders of magnitude, and their logarithms differ clearly: compare `mean(log(...))` of both sides';
 
 /** Marks the detail of a claim with `oneSeed`. */
 const ONE_SEED = 'one random seed';
@@ -146,7 +156,8 @@ function sideText(side: number, sides: Sides, experiment: Experiment): string {
 
 function resolvedClaim(claim: Claim, { quantities }: Results): Claim {
   const { resolve, runsRead, withRawCosts } = quantities;
-  const condition = withExactDeviation(withTolerance(resolve(claim.condition)));
+  const turned = withMeasuredFirst(resolve(claim.condition), (side) => runsRead(side) !== 'none');
+  const condition = withExactDeviation(withTolerance(turned));
   const equation = claim.equation && resolve(claim.equation);
   const where = claim.where && resolve(claim.where);
   return {
@@ -195,9 +206,14 @@ function aboutNoise({ difference, against, unit }: Known, nWithinNoise: number, 
   return difference?.isWithinNoise ? [`${own}, within the noise`] : [...own, 'another comparison is within the noise'];
 }
 
-/** With `significantly`, a condition holds only if other seeds would say the same. */
+/** With `significantly`, a condition holds only if other seeds, and tests of every step, would say the same. */
 function significant(assessment: Assessment, nSeeds: number): Assessment {
-  if (!assessment.known || !assessment.holds || (nSeeds > 1 && !assessment.isWithinNoise)) return assessment;
+  if (
+    !assessment.known ||
+    !assessment.holds ||
+    (nSeeds > 1 && !assessment.isWithinNoise && !assessment.isWithinResolution)
+  )
+    return assessment;
   return { ...assessment, holds: false };
 }
 
@@ -265,7 +281,7 @@ function verdicts(
     ...(hasRanges(results) ? [assessAtEnds] : []),
     ...(readsBisection(condition, results) ? [assessAtBisectionBounds] : []),
   ];
-  const differenceAt = results.nRepeats > 1 ? createDifferences(results, columns) : undefined;
+  const doubtsAt = results.nRepeats > 1 || results.costs?.hasInterval ? createDoubts(results) : undefined;
 
   for (let point = 0; point < grid.nPoints; point++) {
     if (idleKeyOf(point) !== idleKeyOf(0)) continue;
@@ -282,11 +298,9 @@ function verdicts(
       if (!isSettled) found.set(key, { point, assessment: admitted, isAdmitted: false });
       continue;
     }
-    const ofCosts = assess(condition, scopeAt(point), columns, differenceAt);
+    const ofCosts = assess(condition, scopeAt(point), columns, doubtsAt);
     const plain =
-      ofDiverged && haveAllDiverged(ofCosts, results)
-        ? assess(ofDiverged, scopeAt(point), columns, differenceAt)
-        : ofCosts;
+      ofDiverged && haveAllDiverged(ofCosts, results) ? assess(ofDiverged, scopeAt(point), columns, doubtsAt) : ofCosts;
     let assessment = claim.isSignificant ? significant(plain, results.nRepeats) : plain;
     for (const check of rangeChecks) {
       if (assessment.known && assessment.holds)

@@ -2,6 +2,7 @@
 import type { ChartModelAxis, ChartPoint, SeriesChartModel } from '../api/report.ts';
 import type { Metrics } from '../api/run.ts';
 import { type Course, rangeNames } from '../api/training.ts';
+import { equalWithinRounding } from '../base/numbers/rounding.ts';
 import { PROGRESS_METRICS } from '../charts/drawing/progress-metrics.ts';
 
 /** Times and counts, which only grow. */
@@ -62,8 +63,30 @@ export function pointCharts({ curve, metrics, units, measures = [] }: PointCurve
 }
 
 /** The metrics of a curve that are worth a chart. */
-export const changingMetrics = (values: Course['values']): readonly string[] =>
-  Object.keys(values).filter((name) => !COUNTERS.includes(name) && differ(values[name]));
+export function changingMetrics(values: Course['values']): readonly string[] {
+  // The first metric belongs to the problem, and tells the scale of its numbers.
+  const scale = largestMagnitude(Object.values(values)[0] ?? []);
+  return Object.keys(values).filter(
+    (name, i) =>
+      !COUNTERS.includes(name) && differ(values[name]) && (i === 0 || !isRoundingError(name, values[name], scale)),
+  );
+}
+
+/** Rounding errors of numbers near 1 stay below this, and sums of their squares below the second value. */
+const ROUNDING = 1e-14;
+const SQUARED_ROUNDING = 1e-22;
+
+/** Whether a metric is constant, or 0, apart from rounding. One that falls to a tiny value is neither. */
+function isRoundingError(name: string, values: Values, scale: number): boolean {
+  const [first, ...others] = values.filter((value) => value !== null);
+  if (others.length > 0 && others.every((value) => equalWithinRounding(value, first))) return true;
+  const limit = name === 'consensusError' ? SQUARED_ROUNDING * scale : ROUNDING * Math.min(1, scale);
+  const falls = Math.abs(others.at(-1) ?? first) < Math.abs(first) / 100 && Math.abs(first) >= largestMagnitude(others);
+  return largestMagnitude(values) < limit && !falls;
+}
+
+const largestMagnitude = (values: Values): number =>
+  values.reduce<number>((most, value) => Math.max(most, Math.abs(value ?? 0)), 0);
 
 const differ = (values: Values): boolean => values.some((value) => value !== null && value !== values[0]);
 

@@ -21,12 +21,14 @@ import {
 import { shownUnit } from '../base/units/format.ts';
 import { formatProgress } from '../base/units/format-progress.ts';
 import { notReached } from './not-reached.ts';
-import { isStandIn, NO_BEST_POINT } from './search/no-best-point.ts';
+import { isCopy, isWithheld, NO_BEST_POINT } from './search/view-records.ts';
 import { valueOrMissing } from './statistics/bounds.ts';
+import { metricAtEnd } from './statistics/cost-range.ts';
 import { valueAtProgress } from './statistics/curves.ts';
 import { createMean, type MetricOfRun, meansWithout, withCachedMeans } from './statistics/means.ts';
 import { awaitsDivergence, isIncomplete, type Outcome, outcomeOfRun } from './statistics/outcomes.ts';
-import { createQuantities, type Quantities, withoutRaw } from './statistics/quantities.ts';
+import { BOUND, createQuantities, type Quantities, withoutRaw } from './statistics/quantities.ts';
+import { createTargetCosts, type TargetCosts } from './statistics/target-costs.ts';
 
 export interface Results {
   readonly grid: ExperimentGrid;
@@ -49,6 +51,12 @@ export interface Results {
   outcomeOf(record: SummaryRecord | FailureRecord): Outcome;
   /** Of the runs of a point that have ended; none unless they are trainings. */
   outcomesAt(point: number): readonly Outcome[];
+  /** The runs of a point that have happened. The deterministic result of a search fills all repeats, and counts once. */
+  nRunsAt(point: number): number;
+  /** Present with `until`. */
+  readonly costs?: TargetCosts;
+  /** The metrics that `scopeAt` reads. */
+  readonly finalMetric: FigureOf;
   /** Metrics are means over the seeds. The costs of incomplete runs have no value. */
   readonly scopeAt: ScopeAt;
   /** Scopes with the recorded costs of all runs. */
@@ -56,7 +64,7 @@ export interface Results {
   /** The same as the condition of `until` has seen them: `wallClock` is the time that had passed. */
   readonly scopeAtEnd: ScopeAt;
   /** Scopes in which means and folds leave out one repeat. */
-  scopesWithout(repeat: number): ScopeAt;
+  scopesWithout(metricOf?: FigureOf): (repeat: number) => ScopeAt;
   /** Scopes with other metric values, such as those at one step. */
   scopesWith(metricOf: FigureOf): ScopeAt;
   /** Reads the metrics of single runs as `scopeAt` does, or else with other values. */
@@ -87,11 +95,22 @@ export type FigureOf = (record: SummaryRecord, metric: string) => number | null 
  */
 export function resultsSoFar(experiment: Experiment, records: readonly RunRecord[], all: Results): Results {
   const isWhole = all.nRepeats === 1 || all.nFinished === all.finished.length;
-  return isWhole ? all : collectResults(experiment, records, true);
+  return isWhole ? all : collectResults(experiment, records, 'skipped');
 }
 
+/**
+ * How the missing repeats of a point are read. Points wait for `pending` ones, and are complete without `skipped` ones.
+ * `absent` ones never come: folds go over all repeats, also when they read another point, and leave these out.
+ */
+type MissingRepeats = 'pending' | 'skipped' | 'absent';
+
 /** Ignores records of other experiments and outside of the grid; a later record of a run replaces an earlier one. */
-export function collectResults(experiment: Experiment, records: readonly RunRecord[], isSoFar = false): Results {
+export function collectResults(
+  experiment: Experiment,
+  records: readonly RunRecord[],
+  missingRepeats: MissingRepeats = 'pending',
+): Results {
+  const isSoFar = missingRepeats === 'skipped';
   const grid = createGrid(experiment.axes);
   const { repeat: nRepeats, columns } = experiment;
   const finished = new Array<SummaryRecord | FailureRecord | undefined>(grid.nPoints * nRepeats).fill(undefined);
@@ -148,13 +167,11 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
     outcomes.set(record, outcome);
     return outcome;
   };
+  const recordsAt = (point: number) =>
+    finished.slice(point * nRepeats, (point + 1) * nRepeats).filter((run) => run !== undefined);
+  const runsAt = (point: number) => recordsAt(point).filter((run) => !isCopy(run));
   const outcomesAt: Results['outcomesAt'] = (point) =>
-    isTraining
-      ? finished
-          .slice(point * nRepeats, (point + 1) * nRepeats)
-          .filter(hasEnded)
-          .map(outcomeOf)
-      : [];
+    isTraining ? runsAt(point).filter(hasEnded).map(outcomeOf) : [];
   const quantities = createQuantities(experiment, (expr) =>
     finished.flatMap((run) =>
       run?.type === 'summary' ? Number(valueOrMissing(expr, rawScopeAt(run.point, run.repeat))) : [],
@@ -167,6 +184,18 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
     !(record.metrics.diverged && awaitsDivergence(until));
   const finalMetric: FigureOf = (record, metric) => (lacksCost(record, metric) ? null : rawMetric(record, metric));
 
+  const boundOf = (record: SummaryRecord, metric: string): number | undefined =>
+    costs ? costs.rangeOf(record, metric)?.low : (record.metrics[metric] ?? undefined);
+  const withoutBestPoint = (record: SummaryRecord, metric: string): Why => {
+    const range = costs?.rangeOf(record, metric);
+    return {
+      message: NO_BEST_POINT,
+      isLost: true,
+      ...(until && { isUnreached: true }),
+      ...(range && { isCensored: true }),
+      ...(range?.form === 'never' && { isUnreachable: true }),
+    };
+  };
   const noValue = ({ metrics }: SummaryRecord, metric: string): Why => ({
     message: `\`${withoutRaw(metric)}\` has no value${metrics.diverged ? ', because the run diverged' : ''}`,
     ...((metrics.diverged || experiment.watches.some(({ name, fold, at }) => name === metric && !fold && !at)) && {
@@ -175,7 +204,7 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
   });
   const explained = (record: SummaryRecord, metric: string): Why => {
     if ('code' in record || !lacksCost(record, withoutRaw(metric))) return noValue(record, metric);
-    const isCensored = typeof record.metrics[metric] === 'number';
+    const isCensored = boundOf(record, metric) !== undefined;
     const lost = { isLost: true, ...(isCensored && { isCensored }) } as const;
     if (!until) return { ...noValue(record, metric), ...lost };
     const message = notReached(record, until, columns, scopeAtEnd(record.point, record.repeat));
@@ -199,14 +228,12 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
     (point: number, metric: string, repeat: number): number | Missing => {
       const record = finished[point * nRepeats + repeat];
       if (record?.type === 'summary') {
-        if (figureOf !== metricAtEnd && isStandIn(record))
-          return {
-            reason: 'undefined',
-            point,
-            message: NO_BEST_POINT,
-            isLost: true,
-            ...(until && { isUnreached: true }),
-          };
+        if (metric.startsWith(BOUND)) {
+          const cost = metric.slice(BOUND.length);
+          return (isWithheld(record) ? null : figureOf(record, cost)) ?? boundOf(record, cost) ?? Number.NaN;
+        }
+        if (figureOf !== metricAtEnd && isWithheld(record))
+          return { reason: 'undefined', point, ...withoutBestPoint(record, metric) };
         const onCurve = parseCurveValueName(metric);
         if (onCurve) return curveValue(record, withoutRaw(onCurve.metric), onCurve);
         const value = figureOf(record, metric);
@@ -215,6 +242,8 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
         if (typeof failure === 'string') return { reason: 'undefined', point, repeat, message: failure, isError: true };
         return { reason: 'undefined', point, repeat, ...whyNone(record, metric) };
       }
+      if (!record && missingRepeats === 'absent' && finished[point * nRepeats])
+        return { reason: 'undefined', point, message: 'this seed has not run', repeat, isAbsent: true };
       if (!record) return { reason: 'pending', point, message: 'not finished', repeat };
       return { reason: 'failed', point, message: record.message, repeat };
     };
@@ -222,17 +251,20 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
   const meansOf: Results['meansOf'] = (read) => createMean(read, nRepeats, mayLackRepeats);
   const scopesWith = (figureOf: FigureOf, whyNone = explained): ScopeAt =>
     createPointScopes(grid, columns, meansOf(readerOf(figureOf, whyNone)), repeatsOf, isFinished);
-  const means = withCachedMeans(meansOf(readerOf()));
   const scopeAt = scopesWith(finalMetric);
   const rawScopeAt = scopesWith(rawMetric, noValue);
   const scopeAtEnd = scopesWith(metricAtEnd, noValue);
-  const without: ScopeAt[] = [];
-  const scopesWithout = (left: number): ScopeAt => {
-    const others: RepeatsOf = (point) => repeatsOf(point).filter((repeat) => repeat !== left);
-    without[left] ??= createPointScopes(grid, columns, meansWithout(left, means, nRepeats), others, isFinished);
-    return without[left];
+  const costs = createTargetCosts(experiment, { outcomeOf, quantities, scopeAtEnd });
+  const scopesWithout: Results['scopesWithout'] = (metricOf) => {
+    const means = withCachedMeans(meansOf(readerOf(metricOf)));
+    const nAveraged = (point: number): number => (isFinished ? nRepeats : recordsAt(point).length);
+    const without: ScopeAt[] = [];
+    return (left) => {
+      const others: RepeatsOf = (point) => repeatsOf(point).filter((repeat) => repeat !== left);
+      without[left] ??= createPointScopes(grid, columns, meansWithout(left, means, nAveraged), others, isFinished);
+      return without[left];
+    };
   };
-
   return {
     grid,
     nRepeats,
@@ -254,6 +286,9 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
     quantities,
     outcomeOf,
     outcomesAt,
+    nRunsAt: (point) => runsAt(point).length,
+    costs,
+    finalMetric,
     readerOf,
     meansOf,
     scopesWithout,
@@ -263,9 +298,6 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
       typeof missing === 'string' ? missing : MISSING[missing.reason](describeRun(missing), missing.message),
   };
 }
-
-export const metricAtEnd: FigureOf = ({ metrics }, metric) =>
-  metrics[metric] ?? (metric === 'wallClock' ? metrics.elapsedTime : null);
 
 const rawMetric: FigureOf = ({ metrics }, metric) => metrics[withoutRaw(metric)];
 

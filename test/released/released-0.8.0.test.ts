@@ -88,6 +88,11 @@ describe('compatibility with version 0.8.0', () => {
     }),
   );
 
+  it('a plan marks the lines that draw curves', async () => {
+    const { plan } = JSON.parse(await printed(0, 'plan', 'project/study.syncline'));
+    contains(plan.experiments, [{ name: 'sweep', charts: [{ kind: 'line', drawsCurves: true }] }], 'experiments');
+  });
+
   it('stored runs can be filtered and sorted by metrics', () =>
     inProject('results', async ({ json }) => {
       const metrics = { loss: lossAt(0.1), square: 2 * lossAt(0.1) };

@@ -25,7 +25,7 @@ export interface CollectiveView {
 export interface CollectiveHost {
   readonly requests: PointRequests;
   post(message: FromPanel): void;
-  report(): Pick<ExperimentReport, 'rows' | 'axes' | 'metrics'>;
+  report(): ExperimentReport;
   onCompare(rival: Row | undefined): void;
 }
 

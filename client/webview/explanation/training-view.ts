@@ -2,6 +2,8 @@
 import type { ExplanationProgress } from '../../../runtime/api/explanation.ts';
 import type { PointDetails } from '../../../runtime/api/point-details.ts';
 import { MAX_RERUNS, type TrainingExplanation } from '../../../runtime/api/training-explanation.ts';
+import { pointsOfReport } from '../../../runtime/charts/tables/seed-means.ts';
+import { scoreOfPoint } from '../../../runtime/report/comparison/stored-runs/stored-run.ts';
 import {
   FACTOR_METRICS,
   factorsComparison,
@@ -88,7 +90,13 @@ export function createTrainingView(host: CollectiveHost): TrainingView {
     if (!FACTOR_METRICS.every((needed) => measured.includes(needed))) return undefined;
     const runs = rows.filter((row) => countDifferences(row, axes, columns) === 0);
     const factors = timeFactors(runs);
-    return factors && { ...factors, name, fallsShort: runs.some(({ wallClock }) => wallClock === null) };
+    const point = pointsOfReport(report()).find((one) => one.runs[0] === runs[0]);
+    const score = scoreOfPoint(report(), point, {
+      form: 'target',
+      quantity: { label: 'elapsedTime', unit: 's' },
+      better: 'lower',
+    });
+    return factors && { ...factors, name, score, fallsShort: runs.some(({ wallClock }) => wallClock === null) };
   }
 
   function summaryText(): string {

@@ -18,6 +18,7 @@ import { canonicalText } from '../values/canonical-text.ts';
 import { elaborate, elaborateInPlace } from '../values/elaborate-expression.ts';
 import { withLimits } from './chart-limits.ts';
 import { hasFittingQuantities } from './check-chart-quantities.ts';
+import { drawsStoredCurves } from './curve-chart.ts';
 import { measuredIn } from './elaborate-measurement.ts';
 import { argumentsOf, wordOf } from './elaborate-statement.ts';
 import { namedAxis } from './named-axis.ts';
@@ -54,7 +55,9 @@ export function elaborateChart(
   )
     isWhole = false;
   if (!hasFittingQuantities(kind, args, found.args, experiment, context)) isWhole = false;
-  return isWhole && limited ? { kind: kind.name, title, args: limited } : undefined;
+  const isFinal = args.draw?.is === 'value' && args.draw.value === 'final';
+  const curves = !isFinal && drawsStoredCurves(node, args.x, experiment, context) && { drawsCurves: true as const };
+  return isWhole && limited ? { kind: kind.name, title, args: limited, ...curves } : undefined;
 }
 
 /** Warns of texts such as `referenceTitle` or `rowLabels` for which `reference` or `row` has no item. */

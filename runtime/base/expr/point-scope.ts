@@ -29,6 +29,8 @@ export interface Missing {
   readonly isCensored?: true;
   /** `true` if more steps would not have reached the condition of `until`, because the run has diverged. */
   readonly isUnreachable?: true;
+  /** `true` if the point has fewer runs than others, and none with this seed. */
+  readonly isAbsent?: true;
   /** `true` if an evaluation has failed, such as a function call in the run. */
   readonly isError?: true;
 }
@@ -49,7 +51,8 @@ export class NoValue extends EvaluationError {
   }
 
   /** `max(loss, over: lr)` keeps the error, so that a claim about the worst run cannot pass without a diverged one. */
-  override isSkippedBy({ fn, selectsBest }: FoldExpr): boolean {
+  override isSkippedBy({ fn, over, selectsBest }: FoldExpr): boolean {
+    if (this.missing.isAbsent) return over === null;
     return this.missing.isLost === true && (selectsBest || fn === 'argmin' || fn === 'argmax');
   }
 }

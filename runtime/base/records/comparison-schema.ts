@@ -6,6 +6,7 @@ import { columnSchema } from './chart-schema.ts';
 import { valuesByName } from './values-by-name.ts';
 
 const optionalNumber = v.exactOptional(v.number());
+const flag = v.exactOptional(v.literal(true));
 const axisValues = valuesByName(v.union([v.number(), v.string(), v.boolean()]));
 const quantity = v.object({ label: v.string(), unit: v.string(), shownAs: columnSchema.entries.shownAs });
 
@@ -16,7 +17,13 @@ const candidate = v.object({
   earliest: optionalNumber,
   shortfall: v.exactOptional(v.picklist(SHORTFALLS)),
   lead: v.exactOptional(
-    v.object({ verdict: v.picklist(VERDICTS), difference: optionalNumber, interval: optionalNumber }),
+    v.object({
+      verdict: v.picklist(VERDICTS),
+      difference: optionalNumber,
+      interval: optionalNumber,
+      isByLogarithms: flag,
+      isWithinResolution: flag,
+    }),
   ),
 });
 

@@ -13,7 +13,7 @@ import { incompleteText } from '../drawing/incomplete-text.ts';
 import { goalOf } from '../drawing/metric-goal.ts';
 import { valueHeadings } from '../drawing/short-labels.ts';
 import { boundIn, withBounds } from '../tables/bound-marks.ts';
-import { cellText, pointsOfReport, type Row } from '../tables/seed-means.ts';
+import { cellText, lowerEndOf, pointsOfReport, type Row } from '../tables/seed-means.ts';
 import { isSummary } from '../tables/summary-table.ts';
 import { tableColumns } from '../tables/table-columns.ts';
 import { chartAxis, chartPlace } from './series.ts';
@@ -27,6 +27,9 @@ export interface SummaryEntry {
   /** How the runs ended, if that is why there is no mean. */
   readonly outcome?: string;
   readonly bound?: Bound;
+  /** See `TableSummary`. */
+  readonly lowerBound?: number;
+  readonly leads?: boolean;
   /** Rows are compared within their group. The name of the row ends with it. */
   readonly group?: string;
   readonly isOfMeans?: boolean;
@@ -66,7 +69,7 @@ export function summaryModel(entries: readonly SummaryEntry[], options: SummaryO
   // Runs share a cell if they differ only in axes that do not affect it. One value is then enough.
   const valuesLast = entries.toSorted((a, b) => Number(a.mean !== null) - Number(b.mean !== null));
   const byPlace = new Map(valuesLast.map((entry) => [JSON.stringify([entry.row, entry.column]), entry]));
-  const cellsOf = <Part extends 'mean' | 'std' | 'outcome' | 'bound'>(part: Part) =>
+  const cellsOf = <Part extends 'mean' | 'std' | 'outcome' | 'bound' | 'lowerBound' | 'leads'>(part: Part) =>
     rows.map((r) => columns.map((c) => byPlace.get(JSON.stringify([r, c]))?.[part] ?? null));
   const labelsOf = (part: 'row' | 'column', axis: FigureInfo, values: readonly (number | string)[]) => {
     const given = new Map(
@@ -96,8 +99,27 @@ export function summaryModel(entries: readonly SummaryEntry[], options: SummaryO
       ...(entries.some(({ isOfMeans, std }) => isOfMeans && std) && { isOfMeans: true }),
       ...labelsOf('row', row, rows),
       ...labelsOf('column', column, columns),
+      ...(entries.some(({ lowerBound }) => lowerBound !== undefined) && { lowerBounds: cellsOf('lowerBound') }),
+      ...(entries.some(({ leads, bound }) => bound && leads !== undefined) && {
+        leads: cellsOf('leads').map((cells) => cells.map(Boolean)),
+      }),
     },
   };
+}
+
+/** A cost with a lower end is at most its mean. Without a mean, it is above that end. */
+export function rangeOfEntry(mean: number | null | undefined, low: number | null | undefined): Partial<SummaryEntry> {
+  if (typeof low !== 'number') return {};
+  return typeof mean === 'number' ? { bound: 'upper' } : { lowerBound: low };
+}
+
+/** Whether the comparison of a report names the point with these axis values as the winner in a quantity. */
+export function isWinner({ comparison }: ExperimentReport, label: string, values: Row): boolean {
+  const { conditions = [] } = comparison?.criteria.find(({ quantity }) => quantity.label === label) ?? {};
+  return conditions.some(
+    ({ at, nLeaders, ranking }) =>
+      nLeaders === 1 && Object.entries({ ...at, ...ranking[0].axes }).every(([axis, value]) => values[axis] === value),
+  );
 }
 
 /** One table with the quantities of several. They must have the same rows and columns. */
@@ -131,7 +153,13 @@ export function summaryOfRows(report: ExperimentReport): HeatmapModel {
   const nameOf = (run: Row, some: readonly ReportColumn[]): string =>
     some.map((axis) => `${hasNumbers(axis) ? `${axis.name} = ` : ''}${cellText(run, axis)}`).join(', ');
   const points = pointsOfReport(withBounds(report));
-  const entries = points.map(({ runs: [run], outcome, statisticsOf }): SummaryEntry => {
+  const hasRanges = points.some((point) => lowerEndOf(point, metric.name) !== undefined);
+  const entries = points.map((point): SummaryEntry => {
+    const {
+      runs: [run],
+      outcome,
+      statisticsOf,
+    } = point;
     const found = statisticsOf(metric.name);
     return {
       row: nameOf(run, others) || report.experiment,
@@ -145,6 +173,8 @@ export function summaryOfRows(report: ExperimentReport): HeatmapModel {
       isOfMeans: found?.isOfMeans,
       outcome: found ? undefined : outcome,
       bound: boundIn(run, metric.name),
+      ...rangeOfEntry(found?.mean, lowerEndOf(point, metric.name)),
+      ...(hasRanges && { leads: isWinner(report, metric.name, run) }),
     };
   });
   const incomplete = points.flatMap(({ runs: [run], outcome }) =>

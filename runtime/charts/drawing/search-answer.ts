@@ -45,7 +45,20 @@ export function withoutBestPoint(answer: Answer | undefined): Answer | undefined
 export const answerBesideBest = (report: ExperimentReport): string => withoutBestPoint(report.answer)?.text ?? '';
 
 function answerOfSearch(
-  { at, goals, best, mattered, nTried, nValid, nStopped, screening, atEnds = [] }: SearchResult,
+  {
+    at,
+    goals,
+    best,
+    mattered,
+    nTried,
+    nValid,
+    nStopped,
+    screening,
+    atEnds = [],
+    nearest,
+    lowerBounds,
+    nWithinResolution,
+  }: SearchResult,
   axes: ExperimentReport['axes'],
   rows: ExperimentReport['rows'],
 ): SearchAnswer {
@@ -59,13 +72,19 @@ function answerOfSearch(
   const equals =
     goals.length > 1 && best.length > 1 ? `; no point beats one of these ${best.length} in both goals` : '';
   const settings = first ? describe(first.axes) : '';
+  const standIn = nearest
+    ? `; the nearest trial has ${describe(nearest.axes) || 'no settings'} (${nearest.outcome})`
+    : '';
+  const overlap = nWithinResolution
+    ? `; ${nWithinResolution} other ${nWithinResolution === 1 ? 'point is' : 'points are'} within the resolution of \`every\``
+    : '';
   const found = first
-    ? `${figuresOf(first, goals)}${settings && ` at ${settings}`}${aboutSeeds(first, goals)}${equals}${aboutEnds(atEnds)}`
+    ? `${figuresOf(first, goals, lowerBounds)}${settings && ` at ${settings}`}${aboutSeeds(first, goals)}${equals}${overlap}${aboutEnds(atEnds)}`
     : nTried === 0
       ? 'no run has ended yet'
       : screening
         ? 'no point has a result'
-        : whyNoPoint(rows.filter((row) => Object.entries(at).every(([axis, value]) => row[axis] === value)));
+        : whyNoPoint(rows.filter((row) => Object.entries(at).every(([axis, value]) => row[axis] === value))) + standIn;
   // The next points have no fresh seeds, so that only the values in the search can be compared.
   const isOfSearch = best.some(({ fresh }) => fresh) && best.some((point) => !point.fresh || isPartial(point));
   const names = goals.map(({ label }) => (isOfSearch ? `${label} in the search` : label));
@@ -105,13 +124,24 @@ function whyNoPoint(rows: ExperimentReport['rows']): string {
 export const isPartial = ({ fresh }: Pick<FoundPoint, 'fresh'>): boolean =>
   fresh !== undefined && fresh.nValid < fresh.nSeeds;
 
-function figuresOf({ values, fresh }: FoundPoint, goals: SearchResult['goals']): string {
-  if (isPartial({ fresh })) return 'no result';
+function figuresOf(
+  { values, fresh }: FoundPoint,
+  goals: SearchResult['goals'],
+  lowerBounds: SearchResult['lowerBounds'] = [],
+): string {
+  const hasBound = (goal: number): boolean => typeof lowerBounds[goal] === 'number';
+  if (isPartial({ fresh })) {
+    const bounds = goals.flatMap(({ label, unit }, i) =>
+      hasBound(i) ? `\`${label}\` > ${formatQuantity(Number(lowerBounds[i]), unit)}` : [],
+    );
+    return bounds.join(', ') || 'no result';
+  }
   const spread = (unit: string, interval = 0): string =>
     interval > 0 ? ` ± ${formatQuantity(interval, unit, 2)}` : '';
   return goals
     .map(
-      ({ label, unit }, i) => `\`${label}\` = ${formatQuantity(values[i], unit)}${spread(unit, fresh?.intervals?.[i])}`,
+      ({ label, unit }, i) =>
+        `\`${label}\` ${hasBound(i) ? '≤' : '='} ${formatQuantity(values[i], unit)}${spread(unit, fresh?.intervals?.[i])}`,
     )
     .join(', ');
 }

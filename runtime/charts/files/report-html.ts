@@ -13,7 +13,14 @@ import { chartNote } from '../drawing/chart-note.ts';
 import { answersOfSearches } from '../drawing/search-answer.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
 import { leadingColumns } from '../tables/leading-columns.ts';
-import { cellText, type ShownColumn, seedMeans, seedsNote, withUnitSystems } from '../tables/seed-means.ts';
+import {
+  cellText,
+  lowerBoundIn,
+  type ShownColumn,
+  seedMeans,
+  seedsNote,
+  withUnitSystems,
+} from '../tables/seed-means.ts';
 import { tellingAxes } from '../tables/table-columns.ts';
 import { chartSvg } from './chart-svg.ts';
 
@@ -170,7 +177,9 @@ function foldedTable(
 function tableWith(columns: readonly ShownColumn[], rows: ExperimentReport['rows']): string {
   const head = columns.map(({ name }) => `<th scope="col">${escapeMarkup(name)}</th>`).join('');
   const body = rows.map((row) => {
-    const cells = columns.map((column) => ((row[column.name] ?? null) === null ? '' : cellText(row, column)));
+    const cells = columns.map((column) =>
+      (row[column.name] ?? lowerBoundIn(row, column.name) ?? null) === null ? '' : cellText(row, column),
+    );
     return `<tr>${cells.map((cell) => `<td>${escapeMarkup(cell)}</td>`).join('')}</tr>`;
   });
   return `<table><thead><tr>${head}</tr></thead><tbody>${body.join('')}</tbody></table>`;

@@ -82,13 +82,14 @@ function cellTable(chart: HeatmapModel): ChartTable {
   }
   if (!summary) return { columns: [...position, columnOf(value)], rows: rowsOf([chart.cells]) };
   const parts = quantitiesOf(chart, summary).flatMap((one) => {
-    const { deviations, outcomes, bounds } = one.summary;
+    const { deviations, outcomes, bounds, lowerBounds } = one.summary;
     const prefix = summary.others ? `${one.value.label} ` : '';
     return [
       { column: columnOf(one.value), grid: one.cells },
       { column: columnOf(one.value, `${prefix}std`), grid: deviations },
       ...(outcomes ? [{ column: { label: `${prefix}outcome` }, grid: outcomes }] : []),
       ...(bounds ? [{ column: { label: `${prefix}bound` }, grid: bounds }] : []),
+      ...(lowerBounds ? [{ column: columnOf(one.value, `${prefix}lower bound`), grid: lowerBounds }] : []),
     ];
   });
   return { columns: [...position, ...parts.map(({ column }) => column)], rows: rowsOf(parts.map(({ grid }) => grid)) };

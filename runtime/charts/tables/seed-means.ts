@@ -5,10 +5,12 @@ import {
   type ColumnStatistics,
   type ExperimentReport,
   OUTCOME,
+  type PointStatistics,
   type ReportColumn,
 } from '../../api/report.ts';
 import { spreadOf } from '../../base/expr/intervals.ts';
 import { equalWithinRounding } from '../../base/numbers/rounding.ts';
+import { sampleMean } from '../../base/numbers/sample-mean.ts';
 import {
   bestUnit,
   commonSystem,
@@ -30,10 +32,16 @@ const intervalKey = (name: string): string => `±${name}`;
 export const intervalIn = (row: Row, name: string): number | undefined =>
   (row[intervalKey(name)] as number) || undefined;
 
+const lowerBoundKey = (name: string): string => `>${name}`;
+
+/** For an empty cell: the mean cost that the seeds exceed, because some have missed the target. */
+export const lowerBoundIn = (row: Row, name: string): number | undefined =>
+  row[lowerBoundKey(name)] as number | undefined;
+
 export const hasSeeds = ({ progress, axes }: ExperimentReport): boolean =>
   (progress.seeds ?? 1) > 1 && axes.at(-1)?.name === 'seed';
 
-export interface ReportPoint {
+export interface ReportPoint extends Pick<PointStatistics, 'lowerEnds' | 'curveKey'> {
   /** Its rows, followed by the axis values of its failed runs. */
   readonly runs: readonly Row[];
   readonly nRows: number;
@@ -53,15 +61,19 @@ export function pointsOfReport({ axes, rows, failures, statistics = [] }: Experi
     points.set(key, point);
   }
   return [...points].map(([key, { runs, nRows }]) => {
-    const { outcome, columns = {} } = stored.get(key) ?? {};
+    const { outcome, columns = {}, lowerEnds, curveKey } = stored.get(key) ?? {};
     const statisticsOf = (name: string): ColumnStatistics | null => {
       if (Object.hasOwn(columns, name)) return columns[name];
       const cells = runs.map((run) => run[name]);
       return cells.every((cell) => typeof cell === 'number') ? spreadOf(cells) : null;
     };
-    return { runs, nRows, outcome, statisticsOf };
+    return { runs, nRows, outcome, statisticsOf, lowerEnds, curveKey };
   });
 }
+
+/** `undefined` if the column is exact at this point, or has no bound. */
+export const lowerEndOf = ({ lowerEnds = {} }: ReportPoint, column: string): number | undefined =>
+  Object.hasOwn(lowerEnds, column) ? sampleMean(lowerEnds[column]) : undefined;
 
 const pointsWithRows = (report: ExperimentReport): readonly ReportPoint[] =>
   pointsOfReport(report).filter(({ nRows }) => nRows > 0);
@@ -70,12 +82,15 @@ const pointsWithRows = (report: ExperimentReport): readonly ReportPoint[] =>
 export function seedMeans(report: ExperimentReport): ExperimentReport {
   if (!hasSeeds(report)) return withBounds(report);
   const axes = report.axes.slice(0, -1);
-  const rows = pointsWithRows(report).map(({ runs, outcome, statisticsOf }) => {
+  const rows = pointsWithRows(report).map((point) => {
+    const { runs, outcome, statisticsOf } = point;
     const row: Record<string, Cell> = { ...runs[0] };
     for (const { name } of report.metrics) {
       const found = statisticsOf(name);
       const isSameText = typeof row[name] !== 'number' && runs.every((run) => run[name] === row[name]);
       row[name] = found?.mean ?? (isSameText ? row[name] : null);
+      const lowerBound = found ? undefined : lowerEndOf(point, name);
+      if (lowerBound !== undefined) row[lowerBoundKey(name)] = lowerBound;
       if (found?.ci95 && !equalWithinRounding(found.mean, found.mean + found.ci95)) row[intervalKey(name)] = found.ci95;
     }
     if (outcome && typeof runs[0][OUTCOME] === 'string') row[OUTCOME] = outcome;
@@ -106,12 +121,14 @@ export function withUnitSystems(metrics: readonly ReportColumn[], rows: readonly
   });
 }
 
-/** `31.2 s`, with an interval `31.2 ± 0.8 s`, or as a bound `≤ 65 GB/s`. */
+/** `31.2 s`, with an interval `31.2 ± 0.8 s`, or as a bound: `≤ 65 GB/s`, `> 40 s`. */
 export const cellText = (row: Row, column: ShownColumn): string =>
   markBound(valueText(row, column), boundIn(row, column.name));
 
 function valueText(row: Row, column: ShownColumn): string {
   const [cell, interval, unit] = [row[column.name], intervalIn(row, column.name), shownUnit(column)];
+  const lowerBound = lowerBoundIn(row, column.name);
+  if (lowerBound !== undefined) return `> ${readableCell(lowerBound, unit)}`;
   if (interval === undefined || typeof cell !== 'number') return readableCell(cell, unit);
   const shared = bestUnit(cell, unit);
   if (!shared) return `${formatQuantity(cell, unit)} ± ${formatQuantity(interval, unit, 2)}`;

@@ -25,6 +25,8 @@ const NO_VALUE = '–';
 /** Digits that a mean may get in addition, so that its deviation is not printed as 0. */
 const EXTRA_DIGITS = 2;
 
+/** A lower bound is rounded down, unless it lacks only this fraction of its last digit. */
+const ROUNDING = 1e-6;
 export function summaryTable(model: HeatmapModel, summary: TableSummary): SummaryTable {
   const { x, y } = model;
   const { groups = [] } = summary;
@@ -42,6 +44,10 @@ export function summaryTable(model: HeatmapModel, summary: TableSummary): Summar
   const generated = [
     noteOnValues(quantities, summary),
     noteOnBest(quantities, summary),
+    quantities.some((one) => one.summary.lowerBounds) &&
+      'A value after > is a lower bound, because runs missed the target.',
+    quantities.some((one) => one.summary.leads) &&
+      'The target was tested at intervals, so values are bounds, and a lead within this resolution is not marked.',
     columns.flat().some(({ text }) => text === NO_VALUE) && 'A dash means that a run has no value.',
   ];
   const notes = [...(model.caption === undefined ? generated : [model.caption]), model.incomplete];
@@ -63,17 +69,20 @@ interface PrintedQuantity extends Pick<TableQuantity, 'summary'> {
 function printedQuantity({ value, cells, summary }: TableQuantity, nColumns: number): PrintedQuantity {
   const { title, factor } = axisFormat(
     { ...value, scale: 'linear' },
-    cells.flat().filter((cell) => cell !== null),
+    [...cells, ...(summary.lowerBounds ?? [])].flat().filter((cell) => cell !== null),
   );
   const columns = Array.from({ length: nColumns }, (_, c) => {
     const entries = cells.map((row, r): Entry | string => {
-      const mean = row[c] ?? null;
-      if (mean === null) return summary.outcomes?.[r]?.[c] ?? NO_VALUE;
+      const mean = row[c] ?? summary.lowerBounds?.[r]?.[c] ?? null;
+      const outcome = summary.outcomes?.[r]?.[c];
+      if (mean === null) return outcome ?? NO_VALUE;
       return {
         mean: mean / factor,
         std: (summary.deviations[r]?.[c] ?? 0) / factor,
         group: summary.groups?.[r],
         bound: summary.bounds?.[r]?.[c] ?? undefined,
+        leads: summary.leads?.[r]?.[c],
+        ...(row[c] === null && { missed: countOfArrivals(outcome) }),
       };
     });
     return columnCells(entries, summary);
@@ -82,9 +91,14 @@ function printedQuantity({ value, cells, summary }: TableQuantity, nColumns: num
   return { title: value.shownAs === '$' ? `${title} [$]` : title, columns, summary };
 }
 
-function noteOnValues(quantities: readonly PrintedQuantity[], { nSeeds, minSeeds }: TableSummary): string {
-  const seeds = minSeeds === undefined ? (nSeeds ?? 'the') : `${minSeeds} to ${nSeeds}`;
+/** The bound of a single run already says that it has missed the target. */
+const countOfArrivals = (outcome: string | null | undefined): string =>
+  outcome && /^\d/.test(outcome) ? ` (${outcome.replace(' the target', '')})` : '';
+
+function noteOnValues(quantities: readonly PrintedQuantity[], whole: TableSummary): string {
   const meaningOf = ({ summary }: PrintedQuantity): string => {
+    const { nSeeds, minSeeds } = summary.nSeeds === undefined ? whole : summary;
+    const seeds = minSeeds === undefined ? (nSeeds ?? 'the') : `${minSeeds} to ${nSeeds}`;
     if (!summary.deviations.flat().some(Boolean)) return '';
     return `${summary.isOfMeans ? ', computed from means, ± the jackknife' : ' as mean ±'} standard deviation over ${seeds} seeds`;
   };
@@ -111,6 +125,9 @@ interface Entry {
   readonly std: number;
   readonly group: string | undefined;
   readonly bound: Bound | undefined;
+  readonly leads: boolean | undefined;
+  /** Present if `mean` is a lower bound because runs have missed the target: the text after it. */
+  readonly missed?: string;
 }
 
 const exponentOf = (value: number): number => Number(value.toExponential(9).split('e')[1]);
@@ -135,15 +152,24 @@ function columnCells(entries: readonly (Entry | string)[], { digits, best }: Tab
   }
   // A bound is never the best value. An exact value is best only if no bound leaves room for a better one.
   const optimistic = best === 'lowest' ? 'lower' : 'upper';
-  for (const { bound, group } of known) if (bound && bound !== optimistic) winners.delete(group);
+  for (const { bound, group, missed, leads } of known) {
+    const own = missed === undefined ? bound : 'lower';
+    if (own && own !== optimistic && leads === undefined) winners.delete(group);
+  }
   return entries.map((entry) => {
     if (typeof entry === 'string') return { text: entry };
-    const { mean, std } = entry;
-    const numbers = `${print(mean, mean).replace('-', '−')}${std > 0 ? ` ± ${print(std, mean)}` : ''}`;
+    const { mean, std, missed, bound, leads = !bound } = entry;
+    const step = 10 ** (powerOf(mean) - decimals);
+    const shown = missed === undefined ? mean : step * Math.floor(mean / step + ROUNDING);
+    const numbers = `${print(shown, mean).replace('-', '−')}${std > 0 ? ` ± ${print(std, mean)}` : ''}`;
     const text =
       isScientific && mean !== 0 ? `${std > 0 ? `(${numbers})` : numbers}×${powerOfTen(powerOf(mean))}` : numbers;
-    if (entry.bound) return { text: markBound(text, entry.bound) };
-    return { text, isBest: best !== 'none' && entries.length > 1 && printed(entry) === winners.get(entry.group) };
+    if (missed !== undefined) return { text: `> ${text.replace(/\.0+$/, '')}${missed}` };
+    if (!leads) return { text: markBound(text, bound) };
+    return {
+      text: markBound(text, bound),
+      isBest: best !== 'none' && entries.length > 1 && printed(entry) === winners.get(entry.group),
+    };
   });
 }
 

@@ -35,6 +35,9 @@ neighbour does not wait. Without a compute time, the workers take turns.
 **Cost** one message each way over one edge per step.
 
 **Validated** with equal data, all workers reach the minimum; with one slow worker, the others keep their speed.`,
+  boxVariants: {
+    lr: { name: 'inner', replace: { ' - lr * gradient': '\n  if worker == sender { x = inner(x, gradient) }' } },
+  },
   cites: [
     {
       authors: 'X. Lian, W. Zhang, C. Zhang, J. Liu',

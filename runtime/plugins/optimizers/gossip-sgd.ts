@@ -95,6 +95,7 @@ optimizer neighbourSteps(lr: positive) {
         'of `mix`.',
     },
   ],
+  boxVariants: { lr: { name: 'inner', replace: { 'x - lr * gradientAt(x)': 'inner(x, gradientAt(x))' } } },
   cites: [
     {
       authors: 'X. Lian, C. Zhang, H. Zhang, C.-J. Hsieh, W. Zhang, J. Liu',

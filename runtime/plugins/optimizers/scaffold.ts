@@ -15,6 +15,7 @@ import {
 } from '../../training/index.ts';
 import { controlMessages } from './scaffold/control-messages.ts';
 import { withCorrection } from './shared/corrected-gradients.ts';
+import { SCHEDULED_PERIOD } from './shared/scheduled-period.ts';
 import { checkLocalStepLimit } from './shared/step-limits.ts';
 
 export const scaffold = defineOptimizer({
@@ -50,6 +51,7 @@ optimizer correctedSteps(lr: positive, period: count = 8) {
     x      = common
   }
 }`,
+  boxVariants: { period: { replace: { ...SCHEDULED_PERIOD, '(period * lr)': '(K * lr)' } } },
   cites: [
     {
       authors: 'S. P. Karimireddy, S. Kale, M. Mohri, S. J. Reddi, S. U. Stich, A. T. Suresh',

@@ -16,6 +16,7 @@ import { BITS_PARAM, checkBits, topK } from '../compressors/top-k.ts';
 import { constantRate } from '../schedules/constant-rate.ts';
 import { diloco } from './diloco.ts';
 import { sgd } from './sgd.ts';
+import { SCHEDULED_PERIOD } from './shared/scheduled-period.ts';
 import { NEEDS_SYNCHRONOUS_WORKERS, PASSES_ONE_GRADIENT } from './shared/written-differences.ts';
 
 export const sparseLoCo = defineOptimizer({
@@ -31,6 +32,7 @@ e_v + x - x_v\`. Of each \`chunk\` of \`e_v\` it sends the largest \`share\`, ro
 **Published results**: a lower loss than DiLoCo with 1 to 3 % of the changes at 2 bits, for 512 million parameters and periods from 15 to 250.
 
 **Validated** equal to \`diloco\` with \`outer: sgd\`, \`topK\` and error feedback, bit for bit.`,
+  boxVariants: { period: { replace: SCHEDULED_PERIOD } },
   cites: [
     {
       authors: 'A. Sarfi, B. Thérien, J. Lidin, E. Belilovsky',

@@ -11,7 +11,7 @@ import { withCommas } from '../../base/units/format.ts';
 import { hasChartOverSteps } from '../chart-samples.ts';
 import type { Comparison } from '../comparison/compare.ts';
 import { describeComparison, describeStandings, subjectOf } from '../comparison/sentences/describe.ts';
-import { shortfallClauses } from '../comparison/sentences/one-ranking.ts';
+import { shortfallClauses, when } from '../comparison/sentences/one-ranking.ts';
 import { goalText, valueTexts, withCaveat } from '../comparison/sentences/phrases.ts';
 import { areEqual } from '../comparison/verdict.ts';
 import { type FinishedPoint, meanOf, type RankedPoint, ranked } from '../finished-points.ts';
@@ -112,7 +112,7 @@ function arrivals(training: Training, comparison: Comparison, nArrived: number):
   if (results.grid.nPoints > 1)
     return note(`${count}${main.rankings.length === 1 ? shortfallClauses(ranking, main) : ''}.`);
   if (ranking.nLeaders === 0) return note(`${count}.`);
-  const after = `after ${valueTexts(ranking.entries, main.criterion)[0]}`;
+  const after = when(ranking.entries, valueTexts(ranking.entries, main.criterion)[0]);
   const head = results.nFinished === 1 ? `The run reached ${goal} ${after}` : `${count}, ${after} on average`;
   const change = changeOf(training);
   return note(`${head}${change ? `; the ${target.metric} ${change}` : ''}.`);

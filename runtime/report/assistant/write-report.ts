@@ -9,7 +9,7 @@ import { measuredText } from '../../base/units/measured-text.ts';
 import { answerBelow } from '../../charts/drawing/answer.ts';
 import { answersOfSearches } from '../../charts/drawing/search-answer.ts';
 import { stacksInWords } from '../../charts/drawing/stacks-in-words.ts';
-import { cellText, seedsNote, withUnitSystems } from '../../charts/tables/seed-means.ts';
+import { cellText, lowerBoundIn, seedsNote, withUnitSystems } from '../../charts/tables/seed-means.ts';
 import { mentionedColumns } from '../../charts/tables/table-columns.ts';
 
 /** A longer table takes more room than it is worth; the charts are described above it. */
@@ -33,7 +33,11 @@ export function writeReport(report: ExperimentReport, { lets, notes }: ReportDet
   const table = rows
     .slice(0, MOST_ROWS)
     .map((row) =>
-      columns.map((column) => ((row[column.name] ?? null) === null ? '-' : cellText(row, column))).join(' | '),
+      columns
+        .map((column) =>
+          (row[column.name] ?? lowerBoundIn(row, column.name) ?? null) === null ? '-' : cellText(row, column),
+        )
+        .join(' | '),
     );
   const nHidden = rows.length - table.length;
   return [

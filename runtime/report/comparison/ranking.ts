@@ -2,7 +2,7 @@
 import { type Lead, SHORTFALLS } from '../../api/comparison.ts';
 import type { Direction } from '../../api/run.ts';
 import { compareWithinRounding } from '../../base/numbers/rounding.ts';
-import { compareScores, type Score } from './verdict.ts';
+import { compareScores, earliestOf, mayStillLead, type Score } from './verdict.ts';
 
 export interface Entry {
   readonly point: number;
@@ -16,6 +16,8 @@ export interface Ranking {
   readonly nLeaders: number;
   /** Whether the leaders may differ, unlike tied ones. */
   readonly isUnclear: boolean;
+  /** Whether more frequent tests of the target could tell the leaders apart. */
+  readonly isWithinResolution?: boolean;
   /** For a target or an arrival: what the candidates have to reach. */
   readonly level?: number;
 }
@@ -45,13 +47,20 @@ export function rank(given: readonly Entry[], better: Direction, compare = compa
   const leaders = [first];
   const beaten: Entry[] = [];
   let isUnclear = false;
+  let isWithinResolution = false;
   for (let i = 1; i < sorted.length; i++) {
-    const { verdict } = compare(first, sorted[i]);
+    const { verdict, isWithinResolution: overlaps = false } = compare(first, sorted[i]);
     (verdict === 'better' ? beaten : leaders).push(sorted[i]);
     isUnclear ||= verdict === 'unclear';
+    isWithinResolution ||= overlaps;
   }
   const isInOrder = leaders.at(-1) === sorted[leaders.length - 1];
-  return { entries: isInOrder ? sorted : leaders.concat(beaten), nLeaders: leaders.length, isUnclear };
+  return {
+    entries: isInOrder ? sorted : leaders.concat(beaten),
+    nLeaders: leaders.length,
+    isUnclear,
+    isWithinResolution,
+  };
 }
 
 const classOf = ({ shortfall }: Score): number => (shortfall ? SHORTFALLS.indexOf(shortfall) : -1);
@@ -73,3 +82,17 @@ export const winnerOf = ({ entries, nLeaders }: Ranking): Entry | undefined =>
   nLeaders === 1 && entries.length > 1 ? entries[0] : undefined;
 
 export const isComplete = ({ score }: Entry): boolean => !score.shortfall;
+
+/** Whether a candidate has lost by missing the target, although it had used less than the first one needs. */
+export const hasCheaperMiss = ({ entries, nLeaders }: Ranking): boolean =>
+  nLeaders > 0 && entries.some(({ score }) => score.shortfall === 'missed' && mayStillLead(score, entries[0].score));
+
+/** The beaten candidate with the worst value, followed by those whose bounds leave open whether they are worse. */
+export function lastOf({ entries, nLeaders }: Ranking, compare: Compare): readonly Entry[] {
+  const last = entries.findLast((entry, i) => i >= nLeaders && isComplete(entry));
+  const earliest = last && earliestOf(last.score);
+  if (!last || earliest === undefined) return last ? [last] : [];
+  const overlaps = (entry: Entry): boolean =>
+    isComplete(entry) && entry.score.value > earliest && compare(entry, last).verdict === 'unclear';
+  return [last, ...entries.filter((entry) => entry !== last && overlaps(entry))];
+}

@@ -5,6 +5,7 @@ import { axisValueAt } from '../results.ts';
 import type { Comparison, Standings } from './compare.ts';
 import { type Entry, type Ranking, winnerOf } from './ranking.ts';
 import type { Study } from './study.ts';
+import { earliestOf } from './verdict.ts';
 
 /** The rows of a report have all values, so large sweeps store only the beginning of their rankings. */
 const MAX_CANDIDATES = 16;
@@ -29,12 +30,13 @@ function storedStandings(
     );
 
   function candidateOf(entry: Entry, first: Entry): RankedCandidate {
-    const { value, shortfall, crossing } = entry.score;
+    const { value, shortfall } = entry.score;
+    const earliest = earliestOf(entry.score);
     return {
       name: field.nameOf(entry.point),
       axes: valuesAt(entry.point, hasRivals ? field.candidates : field.conditions),
       value: Number.isFinite(value) ? value : null,
-      ...(crossing && crossing.earliest.value < value && { earliest: crossing.earliest.value }),
+      ...(earliest !== undefined && { earliest }),
       ...(shortfall && { shortfall }),
       ...(entry !== first && { lead: compare(first, entry) }),
     };

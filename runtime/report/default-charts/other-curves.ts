@@ -37,7 +37,7 @@ export function otherCurves(charts: readonly ChartModel[], drawn: DrawnRuns): re
   if (results.grid.nPoints < 2 || names.size > MOST_LINES || !isOfOwnRuns) return [];
 
   const runs = results.finished.filter((run) => run?.type === 'summary');
-  const thin = runs.some(isLong) ? collectResults(experiment, runs.map(thinned), true) : results;
+  const thin = runs.some(isLong) ? collectResults(experiment, runs.map(thinned), 'skipped') : results;
   const args = Object.fromEntries(Object.entries(drawn.args).filter(([name]) => SHARED_ARGUMENTS.includes(name)));
   return otherMetrics(charts, runs, experiment).map((metric) => {
     const y = metricFigure(metric, experiment);

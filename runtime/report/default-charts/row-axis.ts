@@ -34,7 +34,7 @@ export function overRows({ experiment, results, axis }: DrawnSweep): DrawnSweep 
   const runs = results.finished.filter((run) => run !== undefined);
   return {
     experiment: named,
-    results: collectResults(named, runs, runs.length < results.finished.length),
+    results: collectResults(named, runs, runs.length < results.finished.length ? 'skipped' : 'pending'),
     axis: added,
     shown: { label: axis.name, title: added.name },
   };

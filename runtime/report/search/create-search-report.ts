@@ -9,6 +9,7 @@ import type { HeaderRecord, RunRecord } from '../../api/run.ts';
 import { createGrid } from '../../base/expr/grid.ts';
 import { variedAxes } from '../../base/expr/searched-axes.ts';
 import { namesIn } from '../../base/expr/walk.ts';
+import { chosenTexts } from '../../charts/drawing/series-looks.ts';
 import { importance } from '../../search/importance.ts';
 import { type Place, placeOf } from '../../search/space.ts';
 import { axesAt } from '../chart-groups.ts';
@@ -16,14 +17,18 @@ import { createChart } from '../charts.ts';
 import { judge } from '../claims.ts';
 import { evaluationWarnings } from '../evaluation-warnings.ts';
 import { axisValueAt, collectResults, type Results } from '../results.ts';
+import { describeOutcomes } from '../statistics/outcomes.ts';
 import { axesAtEnds } from './at-ends.ts';
 import { hasFreshSeeds, onFreshSeeds, valuesOfPoint } from './fresh-seeds.ts';
-import { asStandIn } from './no-best-point.ts';
+import { createGoalRanges } from './goal-ranges.ts';
+import { resultsOfTrial } from './judge-trial.ts';
 import { frontOf, isValid, type RankedTrial, rankedTrials } from './rank-trials.ts';
+import { type Representative, representativeOf } from './representative.ts';
 import { frontChart, type NamedSearch, progressChart } from './search-charts.ts';
 import { type SearchedSpace, searchedSpace } from './searched-space.ts';
-import { isStopped, type TriedPoint, triedPoints } from './trials.ts';
-import { describeSearched, resultsOfView, type View, viewOfAll, viewOfBest } from './views.ts';
+import { isStopped, triedPoints } from './trials.ts';
+import { withheld } from './view-records.ts';
+import { resultsOfView, type View, viewOfAll, viewOfBest } from './views.ts';
 
 /** With more searches, what mattered takes too long to be computed again during the run. */
 const FEW = 4;
@@ -35,9 +40,11 @@ const HAIR = 0.03;
 export interface Views {
   readonly all: View;
   readonly best: View;
-  /** As `best`, but without the points that still wait for their fresh seeds. */
+  /** For claims: as `best`, without the points that still wait for their fresh seeds, and with only the bounds of stand-ins. */
   readonly settled: View;
   readonly ranked: readonly (readonly RankedTrial[])[];
+  /** The trials of `best`. */
+  readonly representatives: readonly (Representative | undefined)[];
 }
 
 export function viewsOf(experiment: Experiment, records: readonly RunRecord[]): Views {
@@ -50,17 +57,24 @@ export function viewsOf(experiment: Experiment, records: readonly RunRecord[]): 
   };
   const nSeeds = records.find((record) => record.type === 'header')?.nFreshSeeds ?? 0;
   const isSettled = nSeeds === 0 || records.some(({ type }) => type === 'end');
-  const firsts = ranked.map(([first]) => (!first || isValid(first) ? first : asStandIn(first)));
-  const viewOf = (best: readonly (TriedPoint | undefined)[]): View =>
-    best.some((trial) => hasFreshSeeds(trial, nSeeds))
-      ? withDrawn(viewOfBest(experiment, onFreshSeeds(best, nSeeds, isSettled)), experiment.repeat)
-      : withDrawn(viewOfBest(experiment, best));
-  const best = viewOf(firsts);
+  const representatives = ranked.map((trials) => representativeOf(experiment, trials));
+  function viewOf(trials: Views['representatives'], isShown: (trial: Representative) => boolean): View {
+    const isFresh = trials.some((trial) => hasFreshSeeds(trial, nSeeds));
+    const best = trials.map((trial) => {
+      if (!trial || !isShown(trial)) return trial && withheld(trial);
+      return isFresh ? onFreshSeeds(trial, nSeeds, isSettled) : trial;
+    });
+    return withDrawn(viewOfBest(experiment, best), isFresh ? experiment.repeat : 0);
+  }
   return {
     all: withDrawn(viewOfAll(experiment, tried)),
-    best,
-    settled: isSettled ? best : viewOf(firsts.map((trial) => (hasFreshSeeds(trial, nSeeds) ? trial : undefined))),
+    best: viewOf(representatives, (trial) => trial.isStandIn ?? isValid(trial)),
+    settled: viewOf(
+      representatives.map((trial) => (isSettled || hasFreshSeeds(trial, nSeeds) ? trial : undefined)),
+      isValid,
+    ),
     ranked,
+    representatives,
   };
 }
 
@@ -99,12 +113,13 @@ export function createSearchReport(
   claimPlaces: readonly TextPlace[],
   plainReport: (experiment: Experiment, records: readonly RunRecord[]) => ExperimentReport,
 ): ExperimentReport {
-  const { all, best, settled, ranked } = viewsOf(experiment, records);
+  const views = viewsOf(experiment, records);
+  const { all, best, settled, ranked } = views;
   const goals = experiment.search?.goals ?? [];
   const report = plainReport({ ...all.experiment, charts: [], claims: [] }, all.records);
-  const atBest = withSearched(resultsOfView(best), experiment, ranked);
+  const atBest = withSearched(resultsOfView(best));
   const atSettled = {
-    ...collectResults(settled.experiment, settled.records),
+    ...collectResults(settled.experiment, settled.records, 'absent'),
     chosenAt: (point: number) => settled.chosen?.[point],
   };
   const ofAll = collectResults(all.experiment, all.records);
@@ -130,19 +145,18 @@ export function createSearchReport(
     expectations: experiment.claims.map((claim, i) => judge(claim, atSettled, settled.experiment, claimPlaces[i])),
     charts: [...charts, ...(goals.length > 1 && named.length > 0 ? [frontChart(goals, named)] : []), ...ownCharts],
     progress: { done, total: hasEnded ? done : Math.max(done, total) },
-    searches: searchResults(experiment, ranked, hasEnded || ranked.length <= FEW, header),
+    searches: searchResults(experiment, views, hasEnded || ranked.length <= FEW, header),
   };
 }
 
 const axisCount = ({ axes }: Experiment): number => axes.reduce((n, group) => n + group.axes.length, 0);
 
 /** Points are described with the searched values too: `at bandwidth = 10 Gbps, rate = 3`. */
-function withSearched(results: Results, experiment: Experiment, ranked: readonly (readonly RankedTrial[])[]): Results {
+function withSearched(results: Results): Results {
   return {
     ...results,
     describePoint: (point, only) => {
-      const best = ranked[point]?.find(isValid);
-      const parts = [results.describePoint(point, only), best ? describeSearched(experiment, best.axes) : ''];
+      const parts = [results.describePoint(point, only), ...chosenTexts({ chosen: results.chosenAt?.(point) })];
       return parts.filter((part) => part !== '').join(', ');
     },
   };
@@ -176,19 +190,21 @@ function searchedOnly(axes: RankedTrial['axes'], { groups }: SearchedSpace): Ran
 
 function searchResults(
   experiment: Experiment,
-  ranked: readonly (readonly RankedTrial[])[],
+  views: Views,
   tellsShares: boolean,
   { screened = [], nFreshSeeds = 0 }: Partial<HeaderRecord> = {},
 ): readonly SearchResult[] {
   const grid = createGrid(variedAxes(experiment));
   const goals = experiment.search?.goals ?? [];
   const searched = searchedSpace(experiment);
-  return ranked.flatMap((trials, point): SearchResult[] => {
+  const rangesAt = createGoalRanges(experiment, views);
+  return views.ranked.flatMap((trials, point): SearchResult[] => {
     if (trials.length === 0) return [];
     const valid = trials.filter(isValid);
     const front = goals.length > 1 ? frontOf(trials) : differentPoints(valid, searched);
     const nStopped = trials.filter(({ records }) => records.some(isStopped)).length;
     const screening = screened[point];
+    const nearest = views.representatives[point];
     // The degrees of parallelism end where the cluster does.
     const atEnds = goals.length === 1 && front[0] && !screening ? axesAtEnds(front[0].axes, searched) : [];
     const shares =
@@ -220,6 +236,13 @@ function searchResults(
             .filter(({ axes: [name] }) => trials.some(({ axes }) => Object.hasOwn(axes, name)))
             .toSorted((a, b) => b.share - a.share),
         ...(atEnds.length > 0 && { atEnds }),
+        ...(nearest?.isStandIn && {
+          nearest: {
+            axes: searchedOnly(nearest.axes, searched),
+            outcome: describeOutcomes(resultsOfTrial(experiment, ...nearest.records).outcomesAt(0)) ?? '',
+          },
+        }),
+        ...rangesAt(point),
       },
     ];
   });

@@ -11,6 +11,7 @@ import { judgeTrial, resultsOfTrial, statisticsOfRuns } from './judge-trial.ts';
 import { isValid, type RankedTrial } from './rank-trials.ts';
 import { goalValue } from './search-charts.ts';
 import type { TriedPoint } from './trials.ts';
+import { withCopies } from './view-records.ts';
 
 /** The values of the goals at a point: means over its fresh seeds, as soon as it has all `nSeeds` of them. */
 export function valuesOfPoint(experiment: Experiment, trial: RankedTrial, nSeeds: number): Omit<FoundPoint, 'axes'> {
@@ -35,18 +36,11 @@ export const hasFreshSeeds = (trial: TriedPoint | undefined, nSeeds: number): bo
   nSeeds > 0 && trial?.fresh.length === nSeeds;
 
 /**
- * The best points with their fresh runs as repeats. After the end of the search, a point without them has the same result
- * for each seed. Before, it has only the runs of the search.
+ * A best point with its fresh runs as repeats. After the end of the search, a point without them is deterministic. Before
+ * it, and without a result, a trial has only the runs of the search.
  */
-export function onFreshSeeds(
-  best: readonly (TriedPoint | undefined)[],
-  nSeeds: number,
-  hasEnded: boolean,
-): readonly (TriedPoint | undefined)[] {
-  return best.map((trial) => {
-    if (!trial || !(hasEnded || hasFreshSeeds(trial, nSeeds))) return trial;
-    const runs = hasFreshSeeds(trial, nSeeds) ? trial.fresh : trial.records;
-    const records = Array.from({ length: nSeeds }, (_, repeat) => ({ ...runs[repeat % runs.length], repeat }));
-    return { ...trial, records };
-  });
+export function onFreshSeeds(trial: RankedTrial, nSeeds: number, hasEnded: boolean): TriedPoint {
+  if (hasFreshSeeds(trial, nSeeds))
+    return { ...trial, records: trial.fresh.map((record, repeat) => ({ ...record, repeat })) };
+  return hasEnded && isValid(trial) ? { ...trial, records: withCopies(trial.records, nSeeds) } : trial;
 }

@@ -13,10 +13,9 @@ import { createGrid } from '../../base/expr/grid.ts';
 import { rowAt } from '../../base/expr/row-at.ts';
 import { searchedAxes, variedAxes } from '../../base/expr/searched-axes.ts';
 import { shownUnit } from '../../base/units/format.ts';
-import { chosenTexts } from '../../charts/drawing/series-looks.ts';
 import { collectResults, type Results } from '../results.ts';
-import { isStandIn, NO_SETTING } from './no-best-point.ts';
 import { isStopped, type TrialRecord, type TriedPoint } from './trials.ts';
+import { isWithheld, NO_SETTING } from './view-records.ts';
 
 export interface View {
   readonly experiment: Experiment;
@@ -27,7 +26,7 @@ export interface View {
 
 /** The results that charts draw. The best trials of searches can have different numbers of runs. */
 export function resultsOfView({ experiment, records, chosen }: View): Results {
-  const results = collectResults(experiment, records, chosen !== undefined);
+  const results = collectResults(experiment, records, chosen ? 'skipped' : 'pending');
   return chosen ? { ...results, chosenAt: (point) => chosen[point] } : results;
 }
 
@@ -87,7 +86,7 @@ export function viewOfBest(experiment: Experiment, best: readonly (TriedPoint | 
 }
 
 const isChosen = (trial: TriedPoint | undefined): trial is TriedPoint =>
-  trial !== undefined && !trial.records.some(isStandIn);
+  trial !== undefined && !trial.records.some(isWithheld);
 
 const settingsOf = (group: AxisGroup, trial: TriedPoint | undefined): readonly Expr[] =>
   isChosen(trial) ? rowAt(group, trial.axes) : group.axes.map(() => NO_SETTING);
@@ -113,7 +112,3 @@ function searchedTexts(experiment: Experiment, values: TriedPoint['axes']): Read
   const used = searchedAxes(experiment).flatMap(({ axes }) => axes.filter(({ name }) => values[name] !== undefined));
   return Object.fromEntries(used.map((axis) => [axis.name, printAxisValue(values[axis.name], shownUnit(axis))]));
 }
-
-/** `rate = 10, keep = 0.84` */
-export const describeSearched = (experiment: Experiment, axes: TriedPoint['axes']): string =>
-  chosenTexts({ chosen: searchedTexts(experiment, axes) }).join(', ');

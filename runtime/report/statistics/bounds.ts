@@ -19,26 +19,31 @@ import { itemsIn } from '../../base/expr/substitute.ts';
 import { compareTolerantly } from '../../base/expr/tolerant.ts';
 import type { CallExpr } from '../../base/expr/walk.ts';
 import { MONOTONIC, MONOTONIC_IN_ITEMS } from './directions.ts';
-import { RAW } from './quantities.ts';
+import { BOUND } from './quantities.ts';
 
 export type Comparison = Extract<Expr, { op: 'binary' }>;
 export type Bounds = readonly [low: number, high: number];
 type Sides = readonly [left: number, right: number];
 
+/** Adjusts the lower bound of a cost without a value. */
+type LowOf = (bound: number, missing: Missing) => number;
+
 const INFINITY = Number.POSITIVE_INFINITY;
 export const ANY: Bounds = [-INFINITY, INFINITY];
 
-/** The values of both sides of `<`, `<=`, `>` or `>=` that are least favourable to it, if it holds even for them. */
-function provenSides(comparison: Comparison, scope: Scope): Sides | undefined {
-  const { operator, left, right } = comparison;
+/** The values of both sides of `<`, `<=`, `>` or `>=` that are least favourable to it. */
+function worstSides({ operator, left, right }: Comparison, scope: Scope, excess = 0): Sides {
   const isLess = operator.startsWith('<');
   const [smaller, larger] = isLess ? [left, right] : [right, left];
-  const [, high] = boundsOf(smaller, scope);
   // A diverged run loses against one that arrived, but gives no factor by which it does.
-  const missing = isPlainMetric(smaller) && isPlainMetric(larger) ? valueOrMissing(larger, scope) : undefined;
-  const low = typeof missing === 'object' && missing.isUnreachable ? INFINITY : boundsOf(larger, scope)[0];
-  const sides: Sides = isLess ? [high, low] : [low, high];
-  return Number.isFinite(high) && holdsFor(comparison, sides) ? sides : undefined;
+  const isDirect = isPlainMetric(smaller) && isPlainMetric(larger);
+  const lowOf: LowOf = (bound, { isUnreachable, isUnreached }) => {
+    if (isUnreachable) return isDirect ? INFINITY : bound;
+    return isUnreached ? bound * (1 + excess) : bound;
+  };
+  const [, high] = boundsOf(smaller, scope, lowOf);
+  const [low] = Number.isFinite(high) ? boundsOf(larger, scope, lowOf) : [Number.NaN];
+  return isLess ? [high, low] : [low, high];
 }
 
 export const holdsFor = ({ operator, isTolerant }: Comparison, sides: Sides): boolean =>
@@ -54,11 +59,22 @@ const DECIDING: Readonly<Partial<Record<BinaryOperator, readonly BinaryOperator[
   '!=': ['<', '>'],
 };
 
-/** Values of both sides with which a comparison has the verdict that it has for all possible values, if there is one. */
-export function decidingSides(comparison: Comparison, scope: Scope): Sides | undefined {
-  return DECIDING[comparison.operator]
-    ?.map((operator) => provenSides({ ...comparison, operator }, scope))
-    .find(Boolean);
+/** A run that has missed its target needs more than its bound. This fraction exceeds only rounding errors. */
+const EXCESS = 1e-9;
+
+/** The verdict that a comparison has for all possible values, if there is one, and the values that are closest to changing it. */
+export function decideByBounds(
+  comparison: Comparison,
+  scope: Scope,
+): { readonly holds: boolean; readonly sides: Sides } | undefined {
+  for (const operator of DECIDING[comparison.operator] ?? []) {
+    const inequality = { ...comparison, operator };
+    const sides = worstSides(inequality, scope);
+    if (holdsFor(inequality, sides)) return { holds: holdsFor(comparison, sides), sides };
+    if (operator === comparison.operator && holdsFor(inequality, worstSides(inequality, scope, EXCESS)))
+      return { holds: true, sides };
+  }
+  return undefined;
 }
 
 const isPlainMetric = (expr: Expr): boolean =>
@@ -76,40 +92,42 @@ export function valueOrMissing(expr: Expr, scope: Scope): number | Missing | und
 }
 
 /** NaN if a run has failed or is pending. */
-export function boundsOf(expr: Expr, scope: Scope): Bounds {
+export function boundsOf(expr: Expr, scope: Scope, lowOf: LowOf = (bound) => bound): Bounds {
   const value = valueOrMissing(expr, scope);
   if (typeof value === 'number') return [value, value];
   if (!value?.isLost) return [Number.NaN, Number.NaN];
   switch (expr.op) {
     case 'name':
-      return value.isCensored ? [boundsOf({ op: 'name', name: RAW + expr.name }, scope)[0], INFINITY] : ANY;
+      return value.isCensored
+        ? [lowOf(boundsOf({ op: 'name', name: BOUND + expr.name }, scope)[0], value), INFINITY]
+        : ANY;
     case 'at': {
       const selecting = scope.selecting?.() ?? scope;
       if (Object.values(expr.axes).some((axis) => typeof valueOrMissing(axis, selecting) !== 'number')) return ANY;
-      return boundsOf(expr.target, scope.at(valuesOf(expr.axes, selecting)));
+      return boundsOf(expr.target, scope.at(valuesOf(expr.axes, selecting)), lowOf);
     }
     case 'apply':
-      return expr.better ? boundsOf(expr.args[0], scope) : ANY;
+      return expr.better ? boundsOf(expr.args[0], scope, lowOf) : ANY;
     case 'unary':
-      return expr.operator === '-' ? product([-1, -1], boundsOf(expr.value, scope)) : ANY;
+      return expr.operator === '-' ? product([-1, -1], boundsOf(expr.value, scope, lowOf)) : ANY;
     case 'binary':
-      return boundsOfOperator(expr.operator, boundsOf(expr.left, scope), boundsOf(expr.right, scope));
+      return boundsOfOperator(expr.operator, boundsOf(expr.left, scope, lowOf), boundsOf(expr.right, scope, lowOf));
     case 'if':
-      return boundsOfBranch(expr, scope);
+      return boundsOfBranch(expr, scope, lowOf);
     case 'index':
-      return boundsOfItem(expr, scope);
+      return boundsOfItem(expr, scope, lowOf);
     case 'call': {
-      if (MONOTONIC_IN_ITEMS.has(expr.fn)) return boundsOfListCall(expr, scope);
+      if (MONOTONIC_IN_ITEMS.has(expr.fn)) return boundsOfListCall(expr, scope, lowOf);
       const fn = MONOTONIC.has(expr.fn) && FUNCTIONS.find(({ name }) => name === expr.fn);
       return fn
         ? atBothEnds(
-            expr.args.map((arg) => boundsOf(arg, scope)),
+            expr.args.map((arg) => boundsOf(arg, scope, lowOf)),
             (values) => fn.apply(...values),
           )
         : ANY;
     }
     case 'fold':
-      return boundsOfFold(expr, scope);
+      return boundsOfFold(expr, scope, lowOf);
     case 'literal':
     case 'list':
     case 'kind':
@@ -130,38 +148,54 @@ function itemsOf(list: Expr, scope: Scope): readonly Expr[] | undefined {
   }
 }
 
-function boundsOfItem({ target, indices }: Extract<Expr, { op: 'index' }>, scope: Scope): Bounds {
+function boundsOfItem({ target, indices }: Extract<Expr, { op: 'index' }>, scope: Scope, lowOf: LowOf): Bounds {
   const item = indices.reduce<Expr | undefined>(
     (list, index) => list && itemsOf(list, scope)?.[Number(valueOrMissing(index, scope))],
     target,
   );
-  return item ? boundsOf(item, scope) : ANY;
+  return item ? boundsOf(item, scope, lowOf) : ANY;
 }
 
-function boundsOfListCall(call: CallExpr, scope: Scope): Bounds {
+function boundsOfListCall(call: CallExpr, scope: Scope, lowOf: LowOf): Bounds {
   const [list, ...others] = call.args;
-  const items = itemsOf(list, scope)?.map((item) => boundsOf(item, scope));
+  const items = itemsOf(list, scope)?.map((item) => boundsOf(item, scope, lowOf));
   if (!items) return ANY;
   return atBothEnds(items, (values) =>
     Number(valueOrMissing({ ...call, args: [exprOfValue(values), ...others] }, scope)),
   );
 }
 
-function boundsOfBranch({ condition, whenTrue, whenFalse }: Extract<Expr, { op: 'if' }>, scope: Scope): Bounds {
-  const sides = condition.op === 'binary' && decidingSides(condition, scope);
-  const holds = sides ? Number(holdsFor(condition, sides)) : valueOrMissing(condition, scope);
-  return typeof holds === 'number' ? boundsOf(holds ? whenTrue : whenFalse, scope) : ANY;
+function boundsOfBranch(
+  { condition, whenTrue, whenFalse }: Extract<Expr, { op: 'if' }>,
+  scope: Scope,
+  lowOf: LowOf,
+): Bounds {
+  const decided = condition.op === 'binary' && decideByBounds(condition, scope);
+  const holds = decided ? Number(decided.holds) : valueOrMissing(condition, scope);
+  return typeof holds === 'number' ? boundsOf(holds ? whenTrue : whenFalse, scope, lowOf) : ANY;
 }
 
-function boundsOfFold({ fn, target, over, args }: FoldExpr, scope: Scope): Bounds {
+function boundsOfFold(expr: FoldExpr, scope: Scope, lowOf: LowOf): Bounds {
+  const { fn, target, args } = expr;
   const fold = MONOTONIC.has(fn) && FOLDS.find(({ name }) => name === fn);
-  const members = scope.members?.(over).map((member) => boundsOf(target, member.scope));
-  if (!fold || !members || members.flat().some(Number.isNaN)) return ANY;
-  const numbers = args.map((arg) => boundsOf(arg, scope)[0]);
+  const members = contenders(expr, scope).map((member) => boundsOf(target, member, lowOf));
+  if (!fold || members.length === 0 || members.flat().some(Number.isNaN)) return ANY;
+  const numbers = args.map((arg) => boundsOf(arg, scope, lowOf)[0]);
   if (!numbers.every((fraction) => fraction >= 0 && fraction <= 1)) return ANY;
   const [low, high] = atBothEnds(members, (values) => fold.apply(values, [], numbers));
   // A compensated sum of infinite values is NaN.
+  if (fn === 'mean' && members.some(([one]) => one === INFINITY)) return [INFINITY, INFINITY];
   return [Number.isNaN(low) ? -INFINITY : low, Number.isNaN(high) ? INFINITY : high];
+}
+
+/** The members that can affect a fold. The best one has not diverged, unless all have. */
+function contenders({ target, over, selectsBest }: FoldExpr, scope: Scope): readonly Scope[] {
+  const all = (scope.members?.(over) ?? []).map((member) => member.scope);
+  const kept = all.filter((member) => {
+    const missing = valueOrMissing(target, member);
+    return typeof missing !== 'object' || !(missing.isAbsent || (selectsBest && missing.isUnreachable));
+  });
+  return kept.length > 0 ? kept : all;
 }
 
 const atBothEnds = (all: readonly Bounds[], apply: (values: number[]) => number): Bounds => [

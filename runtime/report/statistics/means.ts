@@ -18,6 +18,7 @@ export function createMean(ofRun: MetricOfRun, nRepeats: number, mayLackRepeats:
     for (let r = 0; r < nRepeats; r++) {
       const value = ofRun(point, metric, r);
       if (typeof value === 'number') values.push(value);
+      else if (value.isAbsent) break;
       else if (value.reason === 'pending') pending ??= value;
       else if (!value.isLost) return value;
       else if (!lost || (value.isUnreachable && !lost.isUnreachable)) lost = value;
@@ -39,12 +40,13 @@ export function withCachedMeans(metricAt: MetricAt): MetricAt {
   };
 }
 
-/** The means without the repeat `left`, from the cached means of all `nRepeats`. */
-export function meansWithout(left: number, metricAt: MetricAt, nRepeats: number): MetricAt {
+/** The means without the repeat `left`, from the cached means of all runs. */
+export function meansWithout(left: number, metricAt: MetricAt, nRunsAt: (point: number) => number): MetricAt {
   return (point, metric, repeat) => {
     const ofAll = metricAt(point, metric, repeat);
     if (repeat !== undefined || typeof ofAll !== 'number') return ofAll;
     const own = metricAt(point, metric, left);
-    return typeof own === 'number' ? ofAll + (ofAll - own) / (nRepeats - 1) : own;
+    if (typeof own !== 'number') return own.isAbsent ? ofAll : own;
+    return own === ofAll ? ofAll : ofAll + (ofAll - own) / (nRunsAt(point) - 1);
   };
 }

@@ -18,6 +18,8 @@ import { traitsOf } from './traits.ts';
 /** Before the name of a cost, it reads the recorded value, even of an incomplete run. */
 export const RAW = 'raw:';
 
+/** Before the name of a cost, it reads the lower bound that an incomplete run gives. */
+export const BOUND = 'bound:';
 export interface Quantities {
   /**
    * The form in which an expression is evaluated: its normal form, in which columns without metrics keep their names.
@@ -34,6 +36,7 @@ export interface Quantities {
   monotonicIn(expr: Expr): string | undefined;
   withRawCosts(resolved: Expr): Expr;
   isCost(metric: string): boolean;
+  readsCost(resolved: Expr): boolean;
 }
 
 const SEVERAL = 'several';
@@ -154,7 +157,7 @@ export function createQuantities(
     return inferDirection(plain, { ...context, directionOf: () => 'higher' }) && metric;
   }
 
-  return { resolve, directionOf, runsRead, metricOf, monotonicIn, withRawCosts, isCost };
+  return { resolve, directionOf, runsRead, metricOf, monotonicIn, withRawCosts, isCost, readsCost };
 }
 
 export const withoutRaw = (name: string): string => (name.startsWith(RAW) ? name.slice(RAW.length) : name);

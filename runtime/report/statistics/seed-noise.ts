@@ -4,10 +4,10 @@
  */
 
 import type { Expr } from '../../api/expr.ts';
-import type { Column } from '../../api/plan.ts';
 import type { SeedDifference } from '../../api/report.ts';
 import type { Scope } from '../../base/expr/evaluate.ts';
 import { foldWithoutInterval, intervalByJackknife } from '../../base/expr/intervals.ts';
+import { createPointScopes, type MetricAt } from '../../base/expr/point-scope.ts';
 import { compareWithinRounding } from '../../base/numbers/rounding.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import type { Results } from '../results.ts';
@@ -16,18 +16,37 @@ import { boundsOf, type Comparison } from './bounds.ts';
 /** `undefined` without several seeds, and for figures that have no interval. */
 export type DifferenceAt = (comparison: Comparison, point: number) => SeedDifference | undefined;
 
-export function createDifferences(results: Results, columns: readonly Column[]): DifferenceAt {
+/** `metricOf` replaces the final metrics. */
+export function createDifferences(results: Results, metricOf = results.finalMetric): DifferenceAt {
+  const scopeAt = results.scopesWith(metricOf);
+  const scopesWithout = results.scopesWithout(metricOf);
   return (comparison, point) => {
-    const seeds = results.repeatsOf(point);
-    if (seeds.length < 2 || foldWithoutInterval(comparison, columns)) return undefined;
-    const subtract = comparison.isTolerant ? compareWithinRounding : (a: number, b: number): number => a - b;
-    const differenceIn = (scope: Scope): number =>
-      subtract(valueOrBound(comparison.left, scope), valueOrBound(comparison.right, scope));
-    const value = differenceIn(results.scopeAt(point));
-    const interval = intervalByJackknife(seeds.map((repeat) => differenceIn(results.scopesWithout(repeat)(point))));
+    if (results.nRepeats < 2 || foldWithoutInterval(comparison, results.columns)) return undefined;
+    const seeds = seedsRead(comparison, point, results);
+    if (seeds.length < 2) return undefined;
+    const value = differenceIn(comparison, scopeAt(point));
+    const interval = intervalByJackknife(seeds.map((repeat) => differenceIn(comparison, scopesWithout(repeat)(point))));
     if (!Number.isFinite(value) || !Number.isFinite(interval)) return undefined;
     return { value, interval, nSeeds: seeds.length, isWithinNoise: isWithinNoise(value, interval) };
   };
+}
+
+/** The best trials of searches can have different numbers of runs. */
+function seedsRead(comparison: Comparison, point: number, results: Results): readonly number[] {
+  if (!results.chosenAt) return results.repeatsOf(point);
+  let nSeeds = 0;
+  const countRuns: MetricAt = (at, metric, repeat) => {
+    nSeeds = Math.max(nSeeds, results.nRunsAt(at));
+    return results.meansOf(results.readerOf())(at, metric, repeat);
+  };
+  differenceIn(comparison, createPointScopes(results.grid, results.columns, countRuns, results.repeatsOf, true)(point));
+  return results.repeatsOf(point).slice(0, nSeeds);
+}
+
+/** The left side minus the right one. */
+export function differenceIn({ left, right, isTolerant }: Comparison, scope: Scope): number {
+  const [a, b] = [left, right].map((side) => valueOrBound(side, scope));
+  return isTolerant ? compareWithinRounding(a, b) : a - b;
 }
 
 /** The test of `significantly`, and of every verdict over seeds. */

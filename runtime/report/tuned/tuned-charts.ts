@@ -124,6 +124,7 @@ export function tunedTable({ best, method, facet, goal, isFresh }: Tuning): Heat
   const chart: Chart = { kind: 'table', title: `Each ${method.name} at its best settings${seeds}`, args };
   const results = resultsOfView(best);
   const search = { ...best.experiment, search: { goals: [goal], budget: { runs: 1 } } };
+  const isCost = results.quantities.readsCost(results.quantities.resolve(goal.expr));
   const read = results.readerOf();
   // An incomplete trial is no result of the search, even if its goal is not a cost.
   const readComplete: MetricOfRun = (point, metric, repeat) => {
@@ -132,7 +133,12 @@ export function tunedTable({ best, method, facet, goal, isFresh }: Tuning): Heat
     return isResult ? read(point, metric, repeat) : { reason: 'undefined', point, message: 'the trial has no result' };
   };
   return {
-    ...(createChart(chart, 0, { ...results, readerOf: () => readComplete }, best.experiment) as HeatmapModel),
+    ...(createChart(
+      chart,
+      0,
+      isCost ? results : { ...results, readerOf: () => readComplete },
+      best.experiment,
+    ) as HeatmapModel),
     isDefault: true,
   };
 }

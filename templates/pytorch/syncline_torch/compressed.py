@@ -105,21 +105,31 @@ class Compressor:
         return None
 
 
-def deliver(v: Tensor, route: Route) -> list[Tensor]:
-    """Like `route.send`, but the `parts` of a compressed vector are sent encoded."""
-    if not isinstance(v, Compressed) or not v.parts:
+def deliver(v: Tensor, route: Route, keepsParts: bool = False) -> list[Tensor]:
+    """Like `route.send`, but the `parts` of a compressed vector are sent encoded.
+
+    With `keepsParts`, the results are `Compressed` too, so that they can be sent on as they have arrived.
+    """
+    if not isinstance(v, Compressed):
         return route.send(v)
+    if not v.parts:
+        return [Compressed.of(one, []) if keepsParts else one for one in route.send(v)]
     flat = v.reshape(-1)
     pieces = []
+    parts = []
     done = 0
     for offset, layers, compressor, payload, factor in v.parts:
         if offset > done:
             pieces.append(route.send(flat[done:offset]))
-        decoded = [compressor.decode(one, layers, flat) for one in compressor.transfer(payload, route)]
-        if factor is not None:
-            decoded = [one.mul_(by) for one, by in zip(decoded, route.send(factor))]
-        pieces.append(decoded)
+        payloads = compressor.transfer(payload, route)
+        factors: list[Any] = [None] * len(payloads) if factor is None else route.send(factor)
+        decoded = [compressor.decode(one, layers, flat) for one in payloads]
+        # A decoded vector can share its memory with the payload.
+        scale = torch.mul if keepsParts else Tensor.mul_
+        pieces.append([one if by is None else scale(one, by) for one, by in zip(decoded, factors)])
+        parts.append([Part(offset, layers, compressor, one, by) for one, by in zip(payloads, factors)])
         done = offset + sizeOf(layers)
     if done < len(flat):
         pieces.append(route.send(flat[done:]))
-    return [(torch.cat(own) if len(own) > 1 else own[0]).view(v.shape) for own in zip(*pieces)]
+    vectors = [(torch.cat(own) if len(own) > 1 else own[0]).view(v.shape) for own in zip(*pieces)]
+    return [Compressed.of(one, list(own)) for one, own in zip(vectors, zip(*parts))] if keepsParts else vectors

@@ -61,6 +61,8 @@ def receive(worker: Worker, v: Any, site: State | None = None, *, source: Any) -
     require(all(k in range(worker.count) for k in wanted), f"`from` must be a worker in 0 .. {worker.count - 1}")
     targets = [k for k in range(worker.count) if wanted[k] == worker.rank]
     route = Route(worker.ranks, targets, [int(wanted[worker.rank])])
+    if isinstance(v, Compressed):
+        return deliver(v, route, keepsParts=True)[0]
     return exchange(site or LayeredState(worker), worker.tensor(v), route)[0]
 
 

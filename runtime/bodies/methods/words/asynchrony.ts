@@ -15,7 +15,7 @@ import {
 import { trackEncodings } from './encodings.ts';
 import { layersOfShape } from './kind-calls.ts';
 import { trainingOf } from './training.ts';
-import { type Host, type Meeting, SENT_PARAM, type Word } from './word.ts';
+import { forwardedShape, type Host, type Meeting, SENT_PARAM, type Word } from './word.ts';
 
 const NAME: Pick<Word, 'params' | 'gives' | 'isName' | 'in' | 'place'> = {
   params: [],
@@ -91,6 +91,7 @@ const PARTNER: Word = {
   isPairwise: true,
   doc: 'The value that the other worker has in a pairwise exchange (a meeting): one message each way, with the compressor and attack of the workers. A body that calls it has no common steps; it runs on two neighbors whenever they meet.',
   params: [SENT_PARAM],
+  shape: forwardedShape,
   gives: 'same',
   in: ['optimizer'],
   keepsState: true,

@@ -9,7 +9,7 @@ import { checkAmong, startAverage } from './average.ts';
 import { checkIndex, itemOf } from './folds.ts';
 import { type Outbox, sendingCall } from './outbox.ts';
 import { trainingOf } from './training.ts';
-import { type Host, SENT_PARAM, type Word } from './word.ts';
+import { forwardedShape, type Host, SENT_PARAM, type Word } from './word.ts';
 
 const SENDS: Pick<Word, 'gives' | 'in' | 'keepsState' | 'time' | 'memory'> = {
   gives: 'same',
@@ -204,8 +204,9 @@ export const MESSAGE_WORDS: readonly Word[] = [
     ...SENDS,
     name: 'receive',
     isPointToPoint: true,
+    shape: forwardedShape,
     check: ([, from]: unknown[], nWorkers) => checkIndex(nWorkers, from, 'a worker'),
-    doc: 'The value that the worker `from` has. Each worker gets one message, over the path between the two, or none from itself.',
+    doc: 'The value that the worker `from` has. Each worker gets one message, over the path between the two, or none from itself. A compressed vector stays compressed if it is sent on.',
     params: [
       SENT_PARAM,
       { name: 'from', takes: 'count', isUsuallyNamed: true, doc: 'The index of the sender, below `workers`.' },
@@ -220,6 +221,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
           const tensors = outbox.tensorsOn(outbox.rows);
           return (argsOf) => {
             const received = argsOf.map(([, from]) => itemOf(tensors, Number(from), 'a worker'));
+            for (const [worker, tensor] of tensors.entries()) tensor.sentAs = outbox.encodings[worker];
             outbox.alter();
             outbox.channel?.exchangeWith(Int32Array.from(argsOf, ([, from]) => Number(from)));
             return received;

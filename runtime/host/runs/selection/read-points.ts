@@ -36,7 +36,7 @@ export function readPoints(text: string): RunPoints {
 /** A point counts when all its seeds have ended, unless it is a trial: a search repeats only the promising ones. */
 function pointsOfGrid({ experiment, records }: View): RunPoints {
   const isSearch = experiment.search !== undefined;
-  const results = collectResults(experiment, records, isSearch);
+  const results = collectResults(experiment, records, isSearch ? 'skipped' : 'pending');
   const { grid, finished, nRepeats, quantities } = results;
   const figures = figuresOf(experiment);
   const exprs = figures.map(({ name }): [string, Expr] => [name, { op: 'name', name }]);

@@ -8,6 +8,7 @@ import {
 } from '../../../api/training-explanation.ts';
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';
 import { compareScores, type Score } from '../../../report/comparison/verdict.ts';
+import { areTimesUnresolved } from '../../../report/explanation/training/time-factors.ts';
 import { meanOutcome, type Rerun } from './read-rerun.ts';
 import { hasTimeBudget } from './rerun-experiment.ts';
 
@@ -52,7 +53,8 @@ export function judgeChange(plan: RerunPlan, unchanged: readonly Rerun[], attemp
   const learning = sampleMean(gains.learning);
   const isScreening = pairs.length < unchanged.length;
   const savesTime = plan.hasTarget
-    ? isScreening || (after.nReached > 0 && Number(after.time) < Number(before.time))
+    ? isScreening ||
+      (after.nReached > 0 && Number(after.time) < Number(before.time) && !areTimesUnresolved(after, before))
     : learning > -HARMFUL;
   // Under a budget of time, faster steps also lower the loss.
   const isFaster = savesTime && (pace >= learning || (hasTimeBudget(plan) && pace >= FASTER));
@@ -96,7 +98,10 @@ export function learningGain([before, after]: Pair): number {
   if (!before.outcome.reached && !after.outcome.reached)
     return progressOf(before.start - after.tail) - progressOf(before.start - before.tail);
   if (!after.outcome.reached) return -learningGain([after, before]);
-  const inSteps = Math.log(Math.max(1, before.outcome.steps) / Math.max(1, after.outcome.steps));
+  const savedBy = ({ outcome: fast }: Rerun, { outcome: slow }: Rerun): number =>
+    Math.max(0, Math.log(Math.max(1, slow.earliest?.steps ?? slow.steps) / Math.max(1, fast.steps)));
+  // Between two tests, only the gap between the ranges counts.
+  const inSteps = savedBy(after, before) - savedBy(before, after);
   // The steps of a run that has missed the target are only a lower bound.
   return before.outcome.reached ? inSteps : Math.max(inSteps, before.end - after.end);
 }

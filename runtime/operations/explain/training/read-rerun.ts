@@ -3,6 +3,7 @@ import type { SummaryRecord } from '../../../api/run.ts';
 import type { RerunPlan, SeedOutcome, TrainingOutcome } from '../../../api/training-explanation.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate } from '../../../base/expr/evaluate.ts';
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';
+import { costRangeOf, curveKeyOf } from '../../../report/statistics/cost-range.ts';
 
 /** Fractions of a run at which its loss is read, because the last value alone is noisy. */
 const TAIL = [0.79, 0.82, 0.85, 0.88, 0.91, 0.94, 0.97, 1];
@@ -45,13 +46,20 @@ function samplesOf({ trace, course, metrics }: SummaryRecord, metric: string): {
 export function readRerun(plan: RerunPlan, scale: LossScale, record: SummaryRecord, seed: number): Rerun {
   const { metrics } = record;
   const diverged = Boolean(metrics.diverged);
+  const reached = plan.hasTarget && !diverged && hasReached(plan, record);
+  const [steps, time] = ['steps', 'elapsedTime'].map((cost) =>
+    reached ? costRangeOf(record, cost, 'reached', plan.spec.stop) : undefined,
+  );
   const outcome: SeedOutcome = {
     seed,
     steps: Number(metrics.steps),
     time: metrics.elapsedTime || null,
     loss: metrics[plan.metric] ?? null,
     diverged,
-    reached: plan.hasTarget && !diverged && hasReached(plan, record),
+    reached,
+    ...(steps?.form === 'between' && {
+      earliest: { steps: steps.low, time: time?.low ?? 0, curveKey: curveKeyOf(record, plan.metric) },
+    }),
   };
   const samples = samplesOf(record, plan.metric).map(({ step, value }) => ({ step, level: scale(value) }));
   const start = samples[0]?.level ?? 0;

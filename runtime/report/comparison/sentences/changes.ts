@@ -11,7 +11,8 @@ import { rounded } from '../../answers/words.ts';
 import { type StoredRun, totalCriterion } from '../stored-runs/stored-run.ts';
 import { changesBetween, type PointChange } from '../stored-runs/sweep-changes.ts';
 import { varies } from '../verdict.ts';
-import { criterionText, leadWords, valueTexts, withCaveat } from './phrases.ts';
+import { criterionText, isUpperBound, valueTexts, withCaveat } from './phrases.ts';
+import { storedLeadWords } from './summary.ts';
 
 /** The changes of more candidates are summed up. */
 const MAX_CANDIDATES = 6;
@@ -66,6 +67,7 @@ function effectText(changes: readonly PointChange[], criterion: Criterion): stri
 function unchangedText(changes: readonly PointChange[]): string {
   const valued = changes.filter(({ ranking }) => ranking.nLeaders > 0);
   if (valued.length === 0) return 'still has no value';
+  if (valued.some(({ ranking }) => ranking.isWithinResolution)) return 'does not change clearly';
   if (valued.every(({ before, after }) => equalWithinRounding(before.value, after.value))) return 'does not change';
   const isOpen = valued.some((one) => !hasValues(one) || varies(one.before) || varies(one.after));
   return isOpen ? 'does not change clearly' : 'changes by at most 1 %';
@@ -77,8 +79,12 @@ function amountText(changes: readonly PointChange[], criterion: Criterion): stri
       changes[0].ranking.entries.toSorted((a, b) => a.point - b.point),
       criterion,
     );
-    return ` from ${from} to ${to}`;
+    const [fromBound, toBound] = [changes[0].before, changes[0].after].map((score) =>
+      isUpperBound(score) ? 'at most ' : '',
+    );
+    return ` from ${fromBound}${from} to ${toBound}${to}`;
   }
+  if (changes.some(({ before, after }) => before.range?.key !== after.range?.key)) return '';
   if (changes.some(({ before, after }) => before.value <= 0 || after.value <= 0)) return '';
   const factors = changes.map(({ before, after }) => Math.max(before.value / after.value, after.value / before.value));
   return ` by a factor of ${[...new Set(extent(factors).map((factor) => rounded(factor)))].join(' to ')}`;
@@ -93,5 +99,5 @@ function winnerChange(before: StoredRun, after: StoredRun): string | undefined {
   const isSame = JSON.stringify(ranking[0]?.axes) === JSON.stringify(then.conditions[0].ranking[0]?.axes);
   if (winner === earlier || (winner && earlier && isSame)) return undefined;
   if (!winner) return `${quoted(earlier ?? '')} is no longer the only leader.`;
-  return `Now ${quoted(winner)} ${leadWords(now, level)}${earlier ? `, instead of ${quoted(earlier)}` : ''}.`;
+  return `Now ${quoted(winner)} ${storedLeadWords(now, level)}${earlier ? `, instead of ${quoted(earlier)}` : ''}.`;
 }

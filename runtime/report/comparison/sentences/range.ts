@@ -3,19 +3,20 @@ import type { Note } from '../../../api/note.ts';
 import { answerNote } from '../../../base/notes/note.ts';
 import { counted } from '../../answers/words.ts';
 import type { Standings } from '../compare.ts';
-import { isComplete, type Ranking } from '../ranking.ts';
+import { lastOf, type Ranking } from '../ranking.ts';
 import { rankingSentence, shortfallClauses } from './one-ranking.ts';
-import { atMost, criterionText, nameOf, valueTexts } from './phrases.ts';
+import { atMost, criterionText, nameOf, namesOf, valueTexts } from './phrases.ts';
 
 export function rangeSentence(ranking: Ranking, standings: Standings): Note {
   const { entries, nLeaders, level } = ranking;
   const { criterion } = standings;
-  const worst = entries.findLast((entry, i) => i >= nLeaders && isComplete(entry));
+  const [worst, ...overlapping] = lastOf(ranking, standings.compare);
   if (!worst) return rankingSentence(ranking, standings);
   const ends = [entries[0], worst];
-  const [best, last] = valueTexts(ends, criterion).map(
-    (value, i) => `${atMost([ends[i]])}${value} with ${nameOf(ends[i], standings)}`,
-  );
+  const values = valueTexts(ends, criterion).map((value, i) => `${atMost([ends[i]])}${value}`);
+  const best = `${values[0]} with ${nameOf(ends[0], standings)}`;
+  const candidates = [worst, ...overlapping].sort((a, b) => a.point - b.point);
+  const last = `${values[1]} with ${namesOf(candidates, standings)}${overlapping.length > 0 ? ', whose order is not resolved' : ''}`;
   const tie = ranking.isUnclear ? 'not clearly different from' : 'tied with';
   const tied =
     nLeaders > 1 ? ` (${tie} ${nLeaders === 2 ? nameOf(entries[1], standings) : counted(nLeaders - 1, 'other')})` : '';

@@ -3,7 +3,8 @@
 import type { CriterionRankings, ReportComparison } from '../../../api/comparison.ts';
 import { extent } from '../../../base/numbers/extent.ts';
 import { rounded } from '../../answers/words.ts';
-import { caveatText, criterionText, leadWords } from './phrases.ts';
+import { mayStillLead } from '../verdict.ts';
+import { caveatText, criterionText, goalText, leadWords } from './phrases.ts';
 
 /** `localSgd reaches a loss of 0.79 first`. `undefined` if there is none. */
 export function verdictSummary({ candidates, criteria: [main] }: ReportComparison): string | undefined {
@@ -15,7 +16,20 @@ export function verdictSummary({ candidates, criteria: [main] }: ReportCompariso
   if (others.length > 0) return 'the winner depends on the conditions';
   if (winner === undefined) return 'no single winner';
   const [level, ...levels] = new Set(conditions.map((condition) => condition.level));
-  return `${winner} ${leadWords(main, levels.length > 0 ? undefined : level)}${caveatText(caveat)}`;
+  return `${winner} ${storedLeadWords(main, levels.length > 0 ? undefined : level)}${caveatText(caveat)}`;
+}
+
+/** As `leadWords`, but a winner is not called first if a rival has missed the target at a lower cost. */
+export function storedLeadWords(main: CriterionRankings, level: number | undefined): string {
+  const isOpen = main.conditions.some(({ ranking }) =>
+    ranking.some(({ value, shortfall }) =>
+      mayStillLead(
+        { value: value ?? Number.NaN, isLowerBound: shortfall === 'missed' },
+        { value: Number(ranking[0].value) },
+      ),
+    ),
+  );
+  return isOpen && main.form === 'target' ? `reaches ${goalText(main, level)}` : leadWords(main, level);
 }
 
 /** Other ranges would repeat the main metric of the run. */

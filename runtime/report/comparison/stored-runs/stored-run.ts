@@ -2,7 +2,7 @@
 import type { Criterion } from '../../../api/comparison.ts';
 import { type ExperimentReport, OUTCOME } from '../../../api/report.ts';
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';
-import type { ReportPoint } from '../../../charts/tables/seed-means.ts';
+import { lowerEndOf, type ReportPoint } from '../../../charts/tables/seed-means.ts';
 import type { RunCurve } from '../arrivals.ts';
 import type { Score } from '../verdict.ts';
 
@@ -60,11 +60,23 @@ export function scoreOfPoint(
     Number(row[label] ?? (label === 'wallClock' ? row.elapsedTime : null) ?? Number.NaN),
   );
   const sampled = { nRuns, caveat, ...(nRuns > 1 && { samples: values }) };
+  const low = lowerEndOf(point, label);
+  const ends = low === undefined ? undefined : { value: low, ...(nRuns > 1 && { samples: point.lowerEnds?.[label] }) };
   if (!outcome) {
     const value = statisticsOf(label)?.mean ?? Number.NaN;
-    return Number.isFinite(value) ? { ...sampled, value } : undefined;
+    const high = { ...sampled, value };
+    return Number.isFinite(value)
+      ? { ...high, ...(ends && { range: { low: ends, high, key: point.curveKey ?? '' } }) }
+      : undefined;
   }
   if (form !== 'target') return undefined;
   const nReached = runs.filter((row) => row[OUTCOME] === 'reached').length;
-  return { ...sampled, value: sampleMean(values), shortfall: nReached > 0 ? 'partial' : 'missed', nReached };
+  return {
+    ...sampled,
+    value: sampleMean(values),
+    ...ends,
+    isLowerBound: true,
+    shortfall: nReached > 0 ? 'partial' : 'missed',
+    nReached,
+  };
 }

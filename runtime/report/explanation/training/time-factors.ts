@@ -1,10 +1,10 @@
 /** Splits the time of a training into its steps, and the computing, sending and waiting per step. This needs no rerun. */
 import type { BusiestLink } from '../../../api/training.ts';
-import type { TimeFactors } from '../../../api/training-explanation.ts';
+import type { SeedOutcome, TimeFactors, TrainingOutcome } from '../../../api/training-explanation.ts';
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';
 import { andList } from '../../../base/text/and-list.ts';
 import { formatNumber } from '../../../base/units/format.ts';
-import { areEqual } from '../../comparison/verdict.ts';
+import { areEqual, compareScores, type Sampled, type Score } from '../../comparison/verdict.ts';
 import { percentText, timeText } from '../words.ts';
 
 export const ACTIVITIES = ['computing', 'sending', 'waiting'] as const;
@@ -47,10 +47,34 @@ export function sharesText(factors: TimeFactors, where = ''): string {
 export const busyLinkText = ({ name, utilization }: BusiestLink, where = ''): string =>
   `The busiest link is ${name}, busy for ${formatNumber(100 * utilization, 3)} % of the time${where}.`;
 
+export const isBetweenTests = ({ runs }: Pick<TrainingOutcome, 'runs'>): boolean =>
+  runs.some(({ earliest }) => earliest);
+
+export function timeScore({ runs }: Pick<TrainingOutcome, 'runs'>): Score {
+  const sampled = (samples: readonly number[]): Sampled => ({ value: sampleMean(samples), samples });
+  const high = sampled(runs.map(({ time }) => Number(time)));
+  const low = sampled(runs.map(({ time, earliest }) => earliest?.time ?? Number(time)));
+  const key = runs.map(({ earliest }) => earliest?.curveKey).join();
+  return { ...high, nRuns: runs.length, ...(isBetweenTests({ runs }) && { range: { low, high, key } }) };
+}
+
+/** Whether the order of two times depends on where their common seeds arrived between two tests. */
+export function areTimesUnresolved(a: TrainingOutcome, b: TrainingOutcome): boolean {
+  const isCommon = ({ seed }: SeedOutcome): boolean =>
+    [a, b].every(({ runs }) => runs.some((run) => run.seed === seed));
+  if (!a.runs.some(isCommon)) return false;
+  const [fast, slow] = [a, b]
+    .map(({ runs }) => timeScore({ runs: runs.filter(isCommon) }))
+    .sort((one, two) => one.value - two.value);
+  return compareScores(fast, slow, 'lower').isWithinResolution === true;
+}
+
 export interface NamedFactors extends TimeFactors {
   readonly name: string;
   /** Whether a run has diverged or missed its target. */
   readonly fallsShort: boolean;
+  /** The time, with its range. */
+  readonly score?: Score;
 }
 
 /** Names are in backticks. */
@@ -68,10 +92,24 @@ export function factorsComparison(first: NamedFactors, second: NamedFactors): st
   const short = [slow, fast].filter(({ fallsShort }) => fallsShort).map(({ name }) => `\`${name}\``);
   return [
     short.length > 0 && `Runs of ${andList(short)} diverge or miss the target, so their time is no time to a result.`,
-    `\`${slow.name}\` takes ${total} as \`${fast.name}\`: ${steps}.`,
+    short.length === 0 && slow.score && fast.score && slow.score.range?.key !== fast.score.range?.key
+      ? `${rangesText([slow.name, slow.score], [fast.name, fast.score])} A step of \`${slow.name}\` is ${ratio(stepTime, 'long')}.`
+      : `\`${slow.name}\` takes ${total} as \`${fast.name}\`: ${steps}.`,
     differing.length > 0 && `Per step, ${andList(differing)}.`,
     slow.isStale !== fast.isStale && 'With asynchronous workers, a step is a single gradient.',
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+type NamedScore = readonly [name: string, score: Score];
+
+/** Arrivals between two tests have no ratio. */
+function rangesText(slow: NamedScore, fast: NamedScore): string {
+  const [ofSlow, ofFast] = [slow, fast].map(([name, { value, range }]) => {
+    const from = !range ? '' : range.low.value > 0 ? `${timeText(range.low.value)} to ` : 'at most ';
+    return `\`${name}\` takes ${from}${timeText(value)}`;
+  });
+  const { isWithinResolution } = compareScores(fast[1], slow[1], 'lower');
+  return `${ofSlow}, and ${ofFast}${isWithinResolution ? '; the difference is within the resolution of `every`' : ''}.`;
 }

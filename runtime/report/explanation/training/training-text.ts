@@ -7,9 +7,16 @@ import type {
 } from '../../../api/training-explanation.ts';
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';
 import { formatNumber } from '../../../base/units/format.ts';
-import { areEqual, compareScores, type Score } from '../../comparison/verdict.ts';
+import { areEqual, compareScores } from '../../comparison/verdict.ts';
 import { BUSY, capitalized, timeText } from '../words.ts';
-import { busyLinkText, factorsComparison, sharesText } from './time-factors.ts';
+import {
+  areTimesUnresolved,
+  busyLinkText,
+  factorsComparison,
+  isBetweenTests,
+  sharesText,
+  timeScore,
+} from './time-factors.ts';
 
 export const listed = ({ changes }: TrainingExplanation, list: ChangeList | null): readonly TrainingChange[] =>
   changes.filter((change) => change.list === list);
@@ -28,6 +35,8 @@ export function shortfallText({ runs, nDiverged, nReached }: TrainingOutcome, ha
   return `${count === runs.length ? 'all' : `${count} of`} ${runs.length} seeds ${count === 1 ? singular : plural}`;
 }
 
+const afterOrWithin = (outcome: TrainingOutcome): string => (isBetweenTests(outcome) ? 'within' : 'after');
+
 /** The result of the unchanged training. */
 export function outcomeText(explanation: TrainingExplanation): string {
   const { metric, hasTarget, steps, time, loss, nDiverged } = explanation;
@@ -35,7 +44,7 @@ export function outcomeText(explanation: TrainingExplanation): string {
   const failure = shortfall ? `${capitalized(shortfall)}. ` : '';
   if (nDiverged > 0) return failure.trim();
   const length = `${stepsText(steps)}${time ? ` and ${timeText(time)}` : ''}`;
-  if (hasTarget && !shortfall) return `It reaches the target after ${length}.`;
+  if (hasTarget && !shortfall) return `It reaches the target ${afterOrWithin(explanation)} ${length}.`;
   return `${failure}It ends after ${length}${loss === null ? '' : `, with ${metric} ${formatLoss(loss)}`}.`;
 }
 
@@ -58,6 +67,8 @@ function fasterText(explanation: TrainingExplanation): string {
       ? `Faster steps gain no time while it misses the target${shortestStepsText(explanation)}.`
       : 'No change that was tried makes its steps clearly faster.';
   }
+  if ([explanation, best].some(isBetweenTests))
+    return `With ${changeName(best)}, it takes at most ${timeText(best.time)}, instead of up to ${timeText(time)}.`;
   const result =
     hasTimeBudget && !hasTarget
       ? `makes ${stepsText(best.steps)} instead of ${formatNumber(steps)}`
@@ -80,7 +91,7 @@ function learningText(explanation: TrainingExplanation): string {
   const { nReached, runs, steps, loss, time } = best;
   const condition = `With ${changeName(best)},`;
   if (nReached === runs.length)
-    return `${condition} it reaches the target after ${stepsText(steps)}${time ? ` and ${timeText(time)}` : ''}.`;
+    return `${condition} it reaches the target ${afterOrWithin(best)} ${stepsText(steps)}${time ? ` and ${timeText(time)}` : ''}.`;
   if (nReached > 0) return `${condition} it reaches the target with ${nReached} of ${runs.length} seeds.`;
   const cost = time && timeText(time) !== timeText(explanation.time ?? 0) ? ` after ${timeText(time)}` : '';
   return `${condition} it ends${cost} with ${explanation.metric} ${formatLoss(Number(loss))}.`;
@@ -110,6 +121,9 @@ export function trainingLimitations({
     changes.some(({ list, settings }) => list && settings.some((setting) => setting.endsWith(`.${name}`)));
   return [
     `${nRuns} runs. Listed numbers are means over the seeds ${runs[0].seed} to ${runs.at(-1)?.seed}. Each change ran alone, so gains do not add up.`,
+    ...(isBetweenTests({ runs })
+      ? ['Steps and times are upper bounds, and gains within the resolution of `every` are not listed.']
+      : []),
     ...(factors && lists('batch') ? ['A larger batch keeps a given `computeTime`.'] : []),
     ...(factors?.isStale && lists('barrier') ? ['A synchronous step has the gradients of all workers.'] : []),
     ...untried.map(({ label, message }) => `No result for ${label}: ${message}.`),
@@ -120,7 +134,13 @@ export type NamedTraining = TrainingExplanation & { readonly name: string };
 
 export function trainingComparison(first: NamedTraining, second: NamedTraining): string {
   const [a, b] = [first, second].map(
-    (one) => one.factors && { ...one.factors, name: one.name, fallsShort: !!shortfallText(one, one.hasTarget) },
+    (one) =>
+      one.factors && {
+        ...one.factors,
+        name: one.name,
+        fallsShort: !!shortfallText(one, one.hasTarget),
+        score: timeScore(one),
+      },
   );
   if (!a || !b) return [first, second].map((one) => `\`${one.name}\`: ${outcomeText(one)}`).join(' ');
   return `${factorsComparison(a, b)} ${gapText(first, second)}`.trim();
@@ -132,7 +152,8 @@ function gapText(first: NamedTraining, second: NamedTraining): string {
     !one.time || !!shortfallText(one, one.hasTarget) || (one.hasTimeBudget && !one.hasTarget);
   if (isUnfit(first) || isUnfit(second)) return '';
   const [slow, fast] = Number(first.time) > Number(second.time) ? [first, second] : [second, first];
-  const { verdict } = compareScores(timeScore(fast), timeScore(slow), 'lower');
+  const { verdict, isWithinResolution } = compareScores(timeScore(fast), timeScore(slow), 'lower');
+  if (isWithinResolution) return '';
   if (verdict !== 'better') return verdict === 'tied' ? '' : 'The difference is within the noise of the seeds.';
   const best = slow.changes
     .flatMap((change) => (change.list ? (appliedToBoth(change, slow, fast) ?? []) : []))
@@ -141,15 +162,12 @@ function gapText(first: NamedTraining, second: NamedTraining): string {
   return best && best.removed >= 0.5 ? best.text : 'No change that was tried explains half of the gap.';
 }
 
-function timeScore({ time, runs }: TrainingOutcome): Score {
-  return { value: Number(time), samples: runs.map((run) => Number(run.time)), nRuns: runs.length };
-}
-
 /** Compares on the seeds with which both have run the change. A point that lacks an imperfection stays as it is. */
 function appliedToBoth(change: TrainingChange, slow: NamedTraining, fast: NamedTraining) {
   const isAbsent = change.kind === 'removal' && !fast.untried.some(({ label }) => label === change.label);
   const other = fast.changes.find(({ label }) => label === change.label) ?? (isAbsent ? fast : undefined);
   if (!other || [change, other].some((outcome) => shortfallText(outcome, slow.hasTarget))) return undefined;
+  if (areTimesUnresolved(change, other)) return undefined;
   const seeds = other.runs.map(({ seed }) => seed).filter((seed) => change.runs.some((run) => run.seed === seed));
   if (seeds.length === 0) return undefined;
   const timeOf = ({ runs }: TrainingOutcome): number =>

@@ -1,11 +1,15 @@
 /** How often the answer names a winner among two methods that are equal in distribution, and among two that differ. */
 import assert from 'node:assert/strict';
+import { sampleMean } from '../../../../runtime/base/numbers/sample-mean.ts';
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
 import { searchInThread } from '../../../../runtime/operations/search/search-in-thread.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import { compareScores, type Score } from '../../../../runtime/report/comparison/verdict.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { anyExperimentOf } from '../../../language/experiment-of.ts';
+import { seededStream } from '../../../seeded.ts';
 import { IS_EXHAUSTIVE, itLong } from '../../../size.ts';
+import { reportOf } from '../report-of.ts';
 
 const TRIALS = 200;
 
@@ -69,5 +73,62 @@ describe(`of ${TRIALS} comparisons`, () => {
     ]);
     assert.deepEqual([...new Set(winners)], ['sgd(0.3)']);
     assert.ok(winners.length >= 0.95 * TRIALS, `${winners.length} winners`);
+  });
+});
+
+describe('errors that span orders of magnitude', () => {
+  const scoreOf = (samples: readonly number[]): Score => ({
+    value: sampleMean(samples),
+    samples,
+    nRuns: samples.length,
+  });
+  const beats = (a: readonly number[], b: readonly number[]): boolean =>
+    compareScores(scoreOf(a), scoreOf(b), 'lower').verdict === 'better';
+
+  it('give at most 8 % of lucky winners', () => {
+    const random = seededStream('lucky logarithms');
+    const nTrials = 2000;
+    for (const nSeeds of [2, 3, 5, 10]) {
+      for (const decades of [0.5, 2, 6]) {
+        // The smallest errors underflow.
+        const draw = () =>
+          Array.from({ length: nSeeds }, () => 10 ** (decades * random.normal())).map((error) =>
+            error < 1e-6 ? 0 : error,
+          );
+        const { length } = Array.from({ length: nTrials }, () => [draw(), draw()]).filter(
+          ([a, b]) => beats(a, b) || beats(b, a),
+        );
+        assert.ok(length <= 0.08 * nTrials, `${length} winners with ${nSeeds} seeds and ${decades} decades`);
+      }
+    }
+  });
+
+  it('are compared by their logarithms if their means differ tenfold', () => {
+    const large = [1e-11, 2e-9, 3e-11, 5e-11];
+    assert.ok(beats([1e-17, 0, 4e-17, 2e-18], large));
+    assert.ok(
+      !beats(
+        large.map((error) => error / 5),
+        large,
+      ),
+    );
+    assert.ok(!beats([1e-17, -1e-18, 4e-17, 2e-18], large));
+  });
+
+  it('fail `significantly`, whose hint leads to a claim that holds', async () => {
+    const { comparison, expectations } = await reportOf(
+      'optimizer shrink(factor: positive) { x = factor * uniform(1)[0] * x }',
+      'train quadratic([1]) with shrink(k) for 20 steps',
+      'vary k = [0.5, 1]',
+      'repeat 5',
+      'expect loss[k: 0.5] < loss[k: 1] significantly',
+      'expect mean(log(loss[k: 0.5])) < mean(log(loss[k: 1])) significantly',
+    );
+    assert.equal(comparison?.criteria[0].conditions[0].winner, 'k = 0.5');
+    assert.deepEqual(
+      expectations.map(({ passed }) => passed),
+      [false, true],
+    );
+    assert.match(expectations[0].detail, /`mean\(log\(\.\.\.\)\)`/);
   });
 });

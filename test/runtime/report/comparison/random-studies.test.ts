@@ -91,7 +91,7 @@ describe('the verdict of a random training', () => {
       const [first, ...others] = comparison?.criteria[0].conditions[0].ranking ?? assert.fail(lines.join('\n'));
       for (const { name, lead } of others.filter((one) => one.lead?.interval !== undefined)) {
         const { passed } = expectations[claims.indexOf(claimOf(first.name, name))];
-        assert.equal(lead?.verdict === 'better', passed, `${name}\n${lines.join('\n')}`);
+        assert.equal(lead?.verdict === 'better' && !lead.isByLogarithms, passed, `${name}\n${lines.join('\n')}`);
         seen.add(String(passed));
       }
     }

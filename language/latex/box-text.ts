@@ -1,0 +1,42 @@
+/** The text from which a built-in optimizer is printed. It calls the components that replace numbers in its arguments. */
+import type { Category } from '../../runtime/api/descriptor.ts';
+import type { OptimizerDescriptor } from '../../runtime/api/method.ts';
+import { argumentFor, headsOf } from '../../runtime/bodies/written-heads.ts';
+
+export interface BoxText {
+  readonly written: string;
+  /** What an asynchronous server receives. */
+  readonly message?: string;
+  /** The argument of the optimizer for a parameter of the text. */
+  argumentOf(param: string): string;
+}
+
+/** `categoryOf` tells which arguments are components. `undefined` if the optimizer has no text. */
+export function boxTextOf(
+  descriptor: OptimizerDescriptor,
+  isAsynchronous: boolean,
+  categoryOf: (argument: string) => Category | undefined,
+): BoxText | undefined {
+  const server = isAsynchronous ? descriptor.serverBox : undefined;
+  let written = server?.written ?? descriptor.written;
+  let message = server?.message;
+  if (written === undefined) return undefined;
+  const renamed = new Map<string, string>();
+  for (const [param, { name = param, replace }] of Object.entries(
+    (server ? server.variants : descriptor.boxVariants) ?? {},
+  )) {
+    const category = categoryOf(param);
+    if (!category) continue;
+    const replaced = (text: string): string =>
+      Object.entries(replace).reduce((all, [from, to]) => all.replace(from, () => to), text);
+    const declarations: readonly string[] = server ? [written] : headsOf(written).map(({ declaration }) => declaration);
+    for (const declaration of declarations) {
+      if (!Object.keys(replace).every((part) => declaration.includes(part) || message?.includes(part))) continue;
+      const parameter = new RegExp(`\\b${param}: \\w+(?: = [^,)\\n]+)?`);
+      written = written.replace(declaration, () => replaced(declaration).replace(parameter, `${name}: ${category}`));
+    }
+    message &&= replaced(message);
+    renamed.set(name, param);
+  }
+  return { written, message, argumentOf: (param) => renamed.get(param) ?? argumentFor(param) };
+}

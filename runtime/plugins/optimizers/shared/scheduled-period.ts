@@ -1,0 +1,10 @@
+/** The text of a method with rounds, if its `period` is a schedule. */
+
+/** For `boxVariants`. The text can read the number of steps in the round as `K`. */
+export const SCHEDULED_PERIOD = {
+  '  if (step + 1) mod period == 0 {': `  let K = max(1, round(period(begin)))
+  if step + 1 - begin >= K {
+    begin = step + 1`,
+  '  state common = x': `  state common = x
+  state begin: count = 0`,
+} as const;
