@@ -67,7 +67,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   const host: CollectiveHost = {
     requests,
     post,
-    report: () => view?.report ?? { rows: [], axes: [], metrics: [] },
+    report: () => view?.report ?? { rows: [], axes: [], metrics: [], failures: [] },
     onCompare: compareWith,
   };
   /** The open point, once it is known to be a collective or a finished training, and the row beside it. */

@@ -159,6 +159,7 @@ def terminal_tables(text: str) -> list[Table]:
 def latex_tables(text: str) -> list[Table]:
     def plain(cell: str) -> str:
         cell = cell.replace(r"\pm", "±").replace(r"\times", "×") + ("*" if "textbf" in cell else "")
+        cell = cell.replace(r"\textgreater", ">")
         return re.sub(r"\\[a-z]*|[{}$]", "", cell.replace(r"\mu", "µ")).strip()
 
     found = re.findall(r"\\caption(.*?)\n.*?\\midrule\n(.*?)\\bottomrule", text, re.S)
@@ -171,7 +172,9 @@ def latex_tables(text: str) -> list[Table]:
 def parsed(cell: str, note: str) -> dict[str, object]:
     """The numbers of a cell in base units, and the size of its last digit."""
     found = re.fullmatch(r"\(?(-?\d+\.?(\d*))(?: ± ([\d.]+))?\)?(?:×10(-?\d+))? ?\*?", cell)
-    marks = {"text": cell, "bold": cell.endswith("*")}
+    marks = {"text": cell, "bold": cell.endswith("*"), "bound": np.nan}
+    if cell.startswith("> "):
+        return {**parsed("", note), **marks, "bound": parsed(cell.split()[1], note)["shown"]}
     if not found:
         return {**marks, "shown": np.nan, "deviation": np.nan, "digit": np.nan}
     scale = 10.0 ** int(found[4] or 0) * UNITS["".join(re.findall(r"\[(\w+)\]", note)[:1])]
@@ -286,6 +289,7 @@ class Statistics(unittest.TestCase):
             self.assertFalse(((table.shown - table["mean"]).abs() > 0.00501 * table["mean"].abs()).any(), message)
             by_group = table.groupby(pd.Series(groups))
             winners = np.isclose(table.shown, by_group.shown.transform(best), rtol=1e-12, atol=0)
+            winners &= ~(by_group.bound.transform("min") < table.shown)
             self.assertEqual(list(table.bold), list(winners), message)
             self.seen |= {"tie"} if by_group.bold.sum().max() > 1 else set()
             tables.append(table)
@@ -293,6 +297,7 @@ class Statistics(unittest.TestCase):
 
     def check_grid(self, runs: pd.DataFrame, charts: list, target: float | None, band: str) -> None:
         runs["complete"] = runs.loss <= target if target else runs.diverged == 0
+        runs["taken"] = runs.steps
         runs.loc[~runs.complete, ["steps", "elapsedTime", "bytesUploaded"]] = np.nan
         runs["squared"] = runs.gradientNorm**2
         runs["success"] = (runs.loss < 0.02).astype(float).where(runs.loss.notna())
@@ -319,8 +324,9 @@ class Statistics(unittest.TestCase):
                 self.assertEqual(cell.text, f"{len(seeds)} of {len(seeds)} diverged".removeprefix("1 of 1 "))
                 self.seen.add("diverged")
             else:
-                reached = f"{seeds.complete.sum()} of {len(seeds)} reached the target"
-                self.assertEqual(cell.text, reached if len(seeds) > 1 else "missed the target")
+                reached = f" ({seeds.complete.sum()} of {len(seeds)} reached)" if len(seeds) > 1 else ""
+                self.assertEqual(cell.text, f"> {cell.text.split()[1]}{reached}")
+                self.assertTrue(0 <= seeds.taken.mean() - cell.bound < 0.1, cell.text)
                 self.seen |= {"partly reached"} if seeds.complete.any() else set()
 
     def check_lines(self, chart: dict, points: pd.DataFrame, band: str) -> None:

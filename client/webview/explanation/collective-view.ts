@@ -2,6 +2,7 @@
 import type { Explanation, ExplanationProgress } from '../../../runtime/api/explanation.ts';
 import type { PointDetails } from '../../../runtime/api/point-details.ts';
 import type { ExperimentReport } from '../../../runtime/api/report.ts';
+import type { ReportOfPoints } from '../../../runtime/charts/tables/seed-means.ts';
 import { comparisonText } from '../../../runtime/report/explanation/comparison-text.ts';
 import { missingSets, withRivalSets } from '../../../runtime/report/explanation/gap-reason.ts';
 import type { FromPanel } from '../../messages.ts';
@@ -25,7 +26,7 @@ export interface CollectiveView {
 export interface CollectiveHost {
   readonly requests: PointRequests;
   post(message: FromPanel): void;
-  report(): ExperimentReport;
+  report(): ReportOfPoints & Pick<ExperimentReport, 'metrics'>;
   onCompare(rival: Row | undefined): void;
 }
 

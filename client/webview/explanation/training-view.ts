@@ -3,7 +3,7 @@ import type { ExplanationProgress } from '../../../runtime/api/explanation.ts';
 import type { PointDetails } from '../../../runtime/api/point-details.ts';
 import { MAX_RERUNS, type TrainingExplanation } from '../../../runtime/api/training-explanation.ts';
 import { pointsOfReport } from '../../../runtime/charts/tables/seed-means.ts';
-import { scoreOfPoint } from '../../../runtime/report/comparison/stored-runs/stored-run.ts';
+import { sampledColumn } from '../../../runtime/report/comparison/stored-runs/stored-run.ts';
 import {
   FACTOR_METRICS,
   factorsComparison,
@@ -91,11 +91,7 @@ export function createTrainingView(host: CollectiveHost): TrainingView {
     const runs = rows.filter((row) => countDifferences(row, axes, columns) === 0);
     const factors = timeFactors(runs);
     const point = pointsOfReport(report()).find((one) => one.runs[0] === runs[0]);
-    const score = scoreOfPoint(report(), point, {
-      form: 'target',
-      quantity: { label: 'elapsedTime', unit: 's' },
-      better: 'lower',
-    });
+    const score = point && sampledColumn(point, 'elapsedTime');
     return factors && { ...factors, name, score, fallsShort: runs.some(({ wallClock }) => wallClock === null) };
   }
 

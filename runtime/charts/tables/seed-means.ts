@@ -50,7 +50,9 @@ export interface ReportPoint extends Pick<PointStatistics, 'lowerEnds' | 'curveK
   statisticsOf(column: string): ColumnStatistics | null;
 }
 
-export function pointsOfReport({ axes, rows, failures, statistics = [] }: ExperimentReport): readonly ReportPoint[] {
+export type ReportOfPoints = Pick<ExperimentReport, 'axes' | 'rows' | 'failures' | 'statistics'>;
+
+export function pointsOfReport({ axes, rows, failures, statistics = [] }: ReportOfPoints): readonly ReportPoint[] {
   const stored = new Map(statistics.map((point) => [pointKey(point.axes, axes), point]));
   const points = new Map<string, { readonly runs: Row[]; nRows: number }>();
   for (const [i, run] of [...rows, ...failures.map((failure) => failure.axes)].entries()) {

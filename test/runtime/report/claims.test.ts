@@ -121,11 +121,7 @@ describe('claims', () => {
     const high = binary(time, '<=', literal(4));
     assert.deepEqual(verdict(claim(binary(low, 'and', high), null, linear)).slice(0, 2), [true, 1]);
     const tooHigh = binary(time, '>=', literal(100));
-    assert.deepEqual(verdict(claim(binary(tooHigh, 'or', high), null, linear)), [
-      true,
-      4,
-      'at size = 4 MiB, alg = a, the other value 4',
-    ]);
+    assert.deepEqual(verdict(claim(binary(tooHigh, 'or', high), null, linear)), [true, 4, 'at size = 4 MiB, alg = a']);
     assert.deepEqual(verdict(claim(not(tooHigh), null, linear)), [true, 4, 'at size = 4 MiB, alg = a']);
     assert.deepEqual(verdict(claim(binary(not(high), 'or', tooHigh), sizeIs('==', 4), linear)), [
       false,

@@ -59,7 +59,7 @@ describe('runs that did not reach their target', () => {
       'chart table(row: lr, value: [steps, communicationRounds, bytesUploaded / steps, if steps < 100 then 1 else 0])',
     );
     assert.deepEqual(textsOf(report), [
-      ['missed the target', 'missed the target', '8', '0'],
+      ['> 200', '> 200', '8', '0'],
       ['63*', '63*', '8', '1*'],
       ['diverged', 'diverged', '8', 'diverged'],
     ]);
@@ -146,8 +146,11 @@ describe('runs that did not reach their target', () => {
       'search lr = 0.01 .. 0.32 by *2',
       'minimize steps',
     );
-    assert.deepEqual(textsOf(report), [['3 of 10 reached the target'], ['4 of 10 reached the target']]);
-    assert.match(report.answer?.text ?? '', /no result at lr = 0.16 \(with fresh seeds, 3 of 10 reached the target/);
+    assert.deepEqual(textsOf(report), [['> 41.9 (3 of 10 reached)'], ['> 43 (4 of 10 reached)']]);
+    assert.match(
+      report.answer?.text ?? '',
+      /`steps` > 41.9 at lr = 0.16 \(with fresh seeds, 3 of 10 reached the target/,
+    );
   });
 
   it('include those that failed', async () => {

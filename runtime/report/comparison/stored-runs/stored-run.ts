@@ -2,9 +2,9 @@
 import type { Criterion } from '../../../api/comparison.ts';
 import { type ExperimentReport, OUTCOME } from '../../../api/report.ts';
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';
-import { lowerEndOf, type ReportPoint } from '../../../charts/tables/seed-means.ts';
+import type { ReportPoint } from '../../../charts/tables/seed-means.ts';
 import type { RunCurve } from '../arrivals.ts';
-import type { Score } from '../verdict.ts';
+import type { Sampled, Score } from '../verdict.ts';
 
 export interface StoredRun {
   readonly name: string;
@@ -56,27 +56,25 @@ export function scoreOfPoint(
   const own = report.comparison?.criteria.find(({ quantity, form }) => quantity.label === label && form !== 'arrival');
   const caveat = (own ?? report.comparison?.criteria[0])?.caveat;
   if (runs.some(({ diverged }) => diverged === 1)) return { value: Number.NaN, nRuns, caveat, shortfall: 'diverged' };
-  const values = runs.map((row) =>
-    Number(row[label] ?? (label === 'wallClock' ? row.elapsedTime : null) ?? Number.NaN),
-  );
-  const sampled = { nRuns, caveat, ...(nRuns > 1 && { samples: values }) };
-  const low = lowerEndOf(point, label);
-  const ends = low === undefined ? undefined : { value: low, ...(nRuns > 1 && { samples: point.lowerEnds?.[label] }) };
+  const { range, ...sampled } = { ...sampledColumn(point, label), caveat };
   if (!outcome) {
-    const value = statisticsOf(label)?.mean ?? Number.NaN;
-    const high = { ...sampled, value };
-    return Number.isFinite(value)
-      ? { ...high, ...(ends && { range: { low: ends, high, key: point.curveKey ?? '' } }) }
-      : undefined;
+    const value = range ? sampled.value : (statisticsOf(label)?.mean ?? Number.NaN);
+    return Number.isFinite(value) ? { ...sampled, value, range } : undefined;
   }
   if (form !== 'target') return undefined;
   const nReached = runs.filter((row) => row[OUTCOME] === 'reached').length;
-  return {
-    ...sampled,
-    value: sampleMean(values),
-    ...ends,
-    isLowerBound: true,
-    shortfall: nReached > 0 ? 'partial' : 'missed',
-    nReached,
-  };
+  return { ...sampled, ...range?.low, isLowerBound: true, shortfall: nReached > 0 ? 'partial' : 'missed', nReached };
+}
+
+/** The recorded values of a column at one point, with their lower ends. */
+export function sampledColumn({ runs, lowerEnds = {}, curveKey = '' }: ReportPoint, label: string): Score {
+  const sampled = (samples: readonly number[]): Sampled => ({
+    value: sampleMean(samples),
+    ...(samples.length > 1 && { samples }),
+  });
+  const high = sampled(
+    runs.map((row) => Number(row[label] ?? (label === 'wallClock' ? row.elapsedTime : null) ?? Number.NaN)),
+  );
+  const range = Object.hasOwn(lowerEnds, label) ? { low: sampled(lowerEnds[label]), high, key: curveKey } : undefined;
+  return { ...high, nRuns: runs.length, range };
 }

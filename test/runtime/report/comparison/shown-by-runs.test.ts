@@ -32,7 +32,7 @@ describe('less information about falling losses', () => {
     const workers = `workers(2, computeTime: pace, jitter: ${pick(random, [0, 0, 0.2])})`;
     const rest = [
       `vary (name, rule, pace) = [${rows.join(', ')}]`,
-      `repeat ${pick(random, [1, 2, 5])}`,
+      `repeat ${pick(random, [2, 3, 5])}`,
       `seed ${random.integer(1000)}`,
       `chart table(row: name, value: ${cost})`,
       ...NAMES.map(
