@@ -12,7 +12,7 @@ import { sameValue } from '../base/expr/same-value.ts';
 import { compareTolerantly } from '../base/expr/tolerant.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { equalWithinRounding } from '../base/numbers/rounding.ts';
-import { type Comparison, decideByBounds, holdsFor } from './statistics/bounds.ts';
+import { type Comparison, decideByBounds, holdsFor, valueOrMissing } from './statistics/bounds.ts';
 import type { Doubts, DoubtsAt } from './statistics/doubts.ts';
 
 export type Assessment =
@@ -68,7 +68,9 @@ export function assess(
     return assessKnown(condition, scope, columns, doubtsAt);
   } catch (error) {
     if (error instanceof NoValue)
-      return byBounds(condition, scope, error.missing, doubtsAt) ?? undecided(error.missing);
+      return (
+        byBounds(condition, scope, error.missing, doubtsAt) ?? undecided(blockingValue(condition, scope, error.missing))
+      );
     if (error instanceof EvaluationError) return undecided(error.message);
     throw error;
   }
@@ -90,6 +92,16 @@ function byBounds(
   // The recorded costs are lower bounds for each seed, so their noise is the noise of the bound.
   const doubts = sides.every(Number.isFinite) && doubtsAt?.(condition, scope.index);
   return { ...found, ...(isShown && { against: sides[1] }), ...doubts, bounded: missing };
+}
+
+/** If both sides of `a < b` have only lower bounds, it is `a` that leaves the comparison open. */
+function blockingValue(condition: Expr, scope: PointScope, first: Missing): Missing {
+  const left =
+    first.isCensored &&
+    condition.op === 'binary' &&
+    condition.operator.startsWith('<') &&
+    valueOrMissing(condition.left, scope);
+  return typeof left === 'object' && left.isLost ? left : first;
 }
 
 function undecided(missing: Missing | string): Assessment {
@@ -138,7 +150,8 @@ function assessKnown(
     }
     if (isComparison(operator)) {
       const missing = scope.firstMissing(right, left);
-      if (missing) return byBounds(condition, scope, missing, doubtsAt) ?? undecided(missing);
+      if (missing)
+        return byBounds(condition, scope, missing, doubtsAt) ?? undecided(blockingValue(condition, scope, missing));
       const limit = evaluate(right, scope);
       const found = compareSides(condition, evaluate(left, scope), limit);
       const isShown = typeof limit === 'number' && Number.isFinite(limit) && namesIn(right).size > 0;

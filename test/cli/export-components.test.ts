@@ -21,7 +21,7 @@ const teamFor = (kind: string): string => (['gossipSgd', 'adPsgd'].includes(kind
 /** For the methods that need another problem. */
 const PROBLEMS: Readonly<Record<string, string>> = {
   svgd: 'gaussianMixture',
-  ebm: 'gaussianMixture',
+  ebm: 'scaledEnergy(gaussianMixture, grid: 16)',
   ogda: 'minMax(1)',
   descentAscent: 'minMax(1)',
   feedbackAlignment: 'twoLayerNetwork(iris)',
@@ -75,7 +75,7 @@ describe('components in algorithm boxes', () => {
     it(`${call} calls its ${name}, or names it as not shown`, async () => {
       const box = await boxOf(lineOf(kind.name, call));
       const [component] = componentFor(name, param).split('(');
-      const operators = [...box.matchAll(new RegExp(`(\\\\operatorname\\{\\w+\\}) = \\\\text\\{${component}`, 'g'))];
+      const operators = [...box.matchAll(new RegExp(`\\\\operatorname(\\{\\w+\\}) = \\\\text\\{${component}`, 'g'))];
       const isCalled = operators.length > 0 && operators.every(([, operator]) => box.split(operator).length > 2);
       const isNamed = new RegExp(`(not shown|no box shows):.*${name} = ${component}`).test(box);
       assert.ok('or' in param ? isCalled && !isNamed : isCalled || isNamed, box);

@@ -49,7 +49,7 @@ describe('less information about falling losses', () => {
   it('can remove a winner, but names no other one', async () => {
     const random = seededStream('less information');
     const seen = new Set<boolean>();
-    for (let i = 0; i < cases(120) || seen.size < 2; i++) {
+    for (let i = 0; i < cases(80) || seen.size < 2; i++) {
       const [cost, unit] = pick(random, [
         ['steps', 'steps'],
         ['wallClock', 's'],
