@@ -65,13 +65,46 @@ describe('typing with completion', () => {
     return linesOf(readFileSync(path, 'utf8').replace(END, ''));
   }
 
-  /** Waits until the list is closed, or highlights the whole word. A list that is late only makes the test weaker. */
-  async function waitForList(word: string): Promise<void> {
-    if (!(await comesUp(focused, 0))) return;
-    await until(`the list matches \`${word}\``, async () => {
-      const matched = (await focused.locator('.highlight').allTextContents()).join('');
-      return matched.toLowerCase().endsWith(word.toLowerCase()) || !(await focused.isVisible());
+  /** Asks for the list and closes it again. The answer also shows that the server has caught up with the keys. */
+  async function hasSuggestions(): Promise<boolean> {
+    const { page } = scenario;
+    const none = page.locator('.suggest-widget.visible.message', { hasText: 'No suggestions' });
+    await until('the request for suggestions is answered', async (nTries) => {
+      await closeList();
+      await page.keyboard.press('Control+Space');
+      return comesUp(focused.filter({ visible: true }).or(none).first(), nTries);
     });
+    const isEmpty = await none.isVisible();
+    await closeList();
+    return !isEmpty;
+  }
+
+  async function closeList(): Promise<void> {
+    await scenario.page.keyboard.press('Escape');
+    await scenario.page.locator('.suggest-widget.visible').waitFor({ state: 'hidden' });
+  }
+
+  /** Enter treats a requested list differently, so the list must open by itself. A busy editor can miss the key. */
+  const openListWith = (lastKey: string): Promise<boolean> =>
+    until('the list opens', async (nTries) => {
+      await closeList();
+      await scenario.page.keyboard.press('Backspace');
+      await scenario.page.keyboard.type(lastKey);
+      return comesUp(focused, nTries);
+    });
+
+  /** Leaves the list open, if the last word has one. */
+  async function typeLine(line: string): Promise<void> {
+    const { keyboard } = scenario.page;
+    const [, start = line, axis] = /^(.*\b(?:with|on|using) )(\w+)$/.exec(line) ?? [];
+    await keyboard.type(start);
+    if (axis) {
+      // This list opens at the space, and must follow each letter.
+      await openListWith(' ');
+      await keyboard.type(axis);
+      await focused.locator('.highlight').getByText(axis, { exact: true }).first().waitFor();
+    } else if (/\b[a-z]\w*$/i.test(line) && (await hasSuggestions())) await openListWith(line.slice(-1));
+    else await focused.waitFor({ state: 'hidden' });
   }
 
   async function typeLines(lines: readonly string[]): Promise<void> {
@@ -81,10 +114,7 @@ describe('typing with completion', () => {
         // The editor has written this brace on the next line.
         await keyboard.press('Control+Shift+K');
         await keyboard.press('End');
-      } else await keyboard.type(line);
-      const word = /\w+$/.exec(line)?.[0];
-      if (word) await waitForList(word);
-      else await focused.waitFor({ state: 'hidden' });
+      } else await typeLine(line);
       if (line.endsWith('with method')) await scenario.workbench.shoot('typing-new-axis');
       await keyboard.press('Enter');
     }

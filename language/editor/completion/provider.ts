@@ -18,7 +18,7 @@ import { columnOffers, quotedTextAt } from './column-offers.ts';
 import { linkClassOffers, quotedClassAt } from './link-class-offers.ts';
 import { newAxisOffers, takesNewAxis } from './new-axis-offer.ts';
 import type { Offer } from './offer.ts';
-import { dataPaths, fileParamAt, importPathAt, importPaths, pathInQuotes } from './paths.ts';
+import { dataPaths, fileParamAt, importPathAt, importPaths, pathInQuotes, type TypedPath } from './paths.ts';
 import { offersAt } from './place-offers.ts';
 import { lineBefore, placesAt, probe } from './probe.ts';
 
@@ -56,14 +56,14 @@ export class SynclineCompletionProvider implements CompletionProvider {
     const { textDocument } = document;
     const offset = textDocument.offsetAt(params.position);
     const path = importPathAt(document, offset);
-    if (path) return CompletionList.create(await importPaths(document, path, this.shared));
+    if (path) return CompletionList.create(await importPaths(document, requestedPart(path, params), this.shared));
     const quoted = quotedClassAt(textDocument.getText(), offset);
     if (quoted) {
       const range = { start: textDocument.positionAt(quoted.start), end: textDocument.positionAt(quoted.end) };
       const offers = withoutTwins(linkClassOffers(document.parseResult.value, quoted.start));
       return CompletionList.create(offers.map((offer) => itemOf(offer, range)));
     }
-    const texts = await this.quotedItemsAt(document, offset);
+    const texts = await this.quotedItemsAt(document, params);
     if (texts.length > 0) return CompletionList.create(texts);
     // Elsewhere these characters open no completion; `/` may be a division.
     if (PATH_CHARACTERS.includes(params.context?.triggerCharacter ?? '')) return CompletionList.create([]);
@@ -76,15 +76,17 @@ export class SynclineCompletionProvider implements CompletionProvider {
   }
 
   /** The paths of data files, or the names of their columns. */
-  private async quotedItemsAt(document: LangiumDocument, offset: number): Promise<CompletionItem[]> {
+  private async quotedItemsAt(document: LangiumDocument, params: CompletionParams): Promise<CompletionItem[]> {
     const { textDocument } = document;
+    const offset = textDocument.offsetAt(params.position);
     const quoted = quotedTextAt(textDocument.getText(), offset);
     if (!quoted) return [];
     const range = { start: textDocument.positionAt(quoted.start), end: textDocument.positionAt(quoted.end) };
     const places = placesAt(this.parser, document, quoted);
     const catalog = this.catalogs(document);
     const [param] = places.flatMap((place) => fileParamAt(place, catalog) ?? []);
-    if (param) return dataPaths(document, pathInQuotes(document, quoted, offset), param, this.shared);
+    if (param)
+      return dataPaths(document, requestedPart(pathInQuotes(document, quoted, offset), params), param, this.shared);
     return places.flatMap((place) => columnOffers(place, document, catalog)).map((offer) => itemOf(offer, range));
   }
 
@@ -112,6 +114,13 @@ export class SynclineCompletionProvider implements CompletionProvider {
     return CompletionList.create(items, isIncomplete);
   }
 }
+
+/**
+ * While the user types, the text can be newer than the request. The editor adds the later keys to the range itself, so
+ * a range that included them would also remove the closing quote.
+ */
+const requestedPart = (path: TypedPath, { context, position }: CompletionParams): TypedPath =>
+  context?.triggerCharacter ? { ...path, range: { start: path.range.start, end: position } } : path;
 
 /** The `data` of an item whose documentation is sent on request. */
 const LATER = 'documentation';

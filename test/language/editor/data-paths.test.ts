@@ -22,13 +22,14 @@ describe('completion of the path of a data file', () => {
   after(() => rmSync(folder, { recursive: true }));
 
   /** The text after each item, in the order of the list. */
-  async function completed(marked: string): Promise<string[]> {
+  async function completed(marked: string, triggerCharacter?: string): Promise<string[]> {
     const uri = URI.file(join(folder, 'main.syncline'));
     const document = shared.workspace.LangiumDocumentFactory.fromString(marked.replace('|', ''), uri);
     const position = document.textDocument.positionAt(marked.indexOf('|'));
     const list = await syncline.lsp.CompletionProvider?.getCompletion(document, {
       textDocument: { uri: String(uri) },
       position,
+      context: { triggerKind: triggerCharacter ? 2 : 1, triggerCharacter },
     });
     return (list?.items ?? [])
       .sort((a, b) => String(a.sortText).localeCompare(String(b.sortText), 'en'))
@@ -52,6 +53,9 @@ describe('completion of the path of a data file', () => {
       assert.deepEqual(await completed(text), [text.replace('|', 'run')]);
     }
   });
+
+  it('leaves the keys that were typed after the request to the editor', async () =>
+    assert.deepEqual(await completed('let d = fromCsv("logs/|r")', '/'), ['let d = fromCsv("logs/runr")']));
 
   it('offers no path in other texts', async () =>
     assert.deepEqual(await completed('let d = fromCsv("./none.csv", label: "|")'), []));
