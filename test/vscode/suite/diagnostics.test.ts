@@ -45,8 +45,13 @@ describe('diagnostics', () => {
     const fixed = 'fn f(k: count) = sum([if i mod 2 == 0 then i ^ 2 else 0 for i in 0 ..< k]) // even squares\n';
     const document = await openFile('fix-all.syncline', pasted);
     await until('the mistake is reported', () => vscode.languages.getDiagnostics(document.uri).length > 0);
-    await vscode.commands.executeCommand('editor.action.fixAll');
-    await until('the text changes', () => document.getText() !== pasted);
+    // After new diagnostics, VS Code asks for the light bulb, which cancels an open request. A retry cancels it too,
+    // so the intervals double.
+    await until('the text changes', async (nTries) => {
+      if (document.getText() !== pasted) return true;
+      if (Number.isInteger(Math.log2(nTries))) await vscode.commands.executeCommand('editor.action.fixAll');
+      return false;
+    });
     assert.equal(document.getText(), fixed);
     await until('the report is gone', () => vscode.languages.getDiagnostics(document.uri).length === 0);
   });
