@@ -53,15 +53,23 @@ export const overlaps = (a: Span, b: Span): boolean => a.start < b.end && b.star
 
 export function ambiguousStatements(text: string, start = 0, end = text.length): AmbiguousStatement[] {
   const statements = looseStatements(text, start, end);
-  // Where ranks are computed, a Python spelling anywhere in the declaration suggests that `r ^ d` is not a power.
-  const declarations = statements
-    .filter((statement) => mayComputePartner(statement) && isInNetworkCode(text, statement.end))
-    .map((statement) => declarationSpan(text, statement.start));
+  const declarations = declarationsWithPartners(statements, text);
   return statements.flatMap((statement) => {
-    const isNearCaret = declarations.some(([first, last]) => first <= statement.start && statement.start < last);
+    const isNearCaret = declarations.some((declaration) => overlaps(declaration, statement));
     const caveat = isNearCaret ? CARET : caveatOf(statement, text);
     return caveat ? [{ start: statement.start, end: statement.end, caveat }] : [];
   });
+}
+
+/** Where ranks are computed, a Python spelling anywhere in the declaration suggests that `r ^ d` is not a power. */
+function declarationsWithPartners(statements: readonly LooseStatement[], text: string): Span[] {
+  const declarations: Span[] = [];
+  for (const statement of statements.filter(mayComputePartner)) {
+    if (statement.start < (declarations.at(-1)?.end ?? 0)) continue;
+    const [start, end] = declarationSpan(text, statement.start);
+    declarations.push({ start, end });
+  }
+  return declarations.filter(({ end }) => isInNetworkCode(text, end - 1));
 }
 
 const has = ({ tokens }: LooseStatement, sign: string): boolean => tokens.some(({ text }) => text === sign);

@@ -2,7 +2,7 @@
 import { code, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
 import { itemsAt } from './brackets.ts';
 import { DECLARATIONS, declarationSpan } from './first-words.ts';
-import { KEYWORDS, type LooseToken, looseStatements } from './loose-statements.ts';
+import { KEYWORDS, type LooseStatement, type LooseToken, looseStatements } from './loose-statements.ts';
 import type { SyntaxIssue, SyntaxSpot } from './syntax-spot.ts';
 
 type Tokens = readonly LooseToken[];
@@ -20,9 +20,7 @@ const RECOGNIZERS = new Map<string, Recognizer>([
 export function pythonExpression(spot: SyntaxSpot): SyntaxIssue | undefined {
   const { found, previous, text } = spot;
   if (!previous) return undefined;
-  const offset = previous.startOffset;
-  const statements = looseStatements(text, ...declarationSpan(text, offset));
-  const tokens = statements.find(({ start, end }) => start <= offset && offset < end)?.tokens ?? [];
+  const tokens = statementAt(text, previous.startOffset)?.tokens ?? [];
   const errorOffset = found?.startOffset ?? text.length;
   for (const [at, token] of tokens.entries()) {
     // The parser stops one token early at `not in`, and at a reserved word as in `schedule=`.
@@ -32,6 +30,18 @@ export function pythonExpression(spot: SyntaxSpot): SyntaxIssue | undefined {
     if (issue) return issue;
   }
   return undefined;
+}
+
+/** The last declaration that was scanned, because a long one can have many errors. */
+let scanned: { readonly text: string; readonly statements: readonly LooseStatement[] } | undefined;
+
+function statementAt(text: string, offset: number): LooseStatement | undefined {
+  const isAround = ({ start, end }: LooseStatement): boolean => start <= offset && offset < end;
+  // A brace is in no statement.
+  if ('{}'.includes(text[offset])) return undefined;
+  if (scanned?.text !== text || !scanned.statements.some(isAround))
+    scanned = { text, statements: looseStatements(text, ...declarationSpan(text, offset)) };
+  return scanned.statements.find(isAround);
 }
 
 /** `sgd(lr=0.1)`, `time[alg=ring]` */
