@@ -231,12 +231,15 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
     const search = repairDocument({ original: document, parser: this.parser, catalog }, sections, file);
     const slot = this.repairs(file);
     const repaired = slot.isFilled ? slot.get(() => finished(search)) : slot.fill(await this.whenIdle(search, token));
-    const own = repaired
-      ? [...repaired.errors, ...repaired.others.filter(isInBroken)]
-      : firstErrorsOf(broken, syntaxErrors(document, this.parser.Lexer, catalog)).map(({ issue, start, end }) => ({
-          issue,
-          range: rangeOfOffsets(document, start, end),
-        }));
+    const own = repaired ? [...repaired.errors, ...repaired.others.filter(isInBroken)] : [];
+    if (!repaired || repaired.isPartial) {
+      const starts = broken.map(({ start }) => start);
+      const reportedLines = new Set(own.map(({ range }) => range.start.line));
+      for (const error of firstErrorsOf(broken, syntaxErrors(document, this.parser.Lexer, catalog, starts))) {
+        const range = rangeOfOffsets(document, error.start, error.end);
+        if (!reportedLines.has(range.start.line)) own.push({ issue: error.issue, range });
+      }
+    }
     const isFollowUp = followUpFilter(textDocument, sections);
     return [
       ...own.map(({ issue, range }) => this.diagnosticOf(issue, range)),

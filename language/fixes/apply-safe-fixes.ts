@@ -16,7 +16,7 @@ interface SafeEdit extends Edit {
   readonly issue: PlacedIssue;
 }
 
-/** Stops fixes that extend the text forever. A declaration with very many syntax errors needs a pass for each. */
+/** Stops fixes that extend the text forever. A very long declaration needs a pass for each syntax error. */
 const MAX_PASSES = 1_000;
 
 export async function applySafeFixes(original: string, check: IssuesOf, format: FormatSource): Promise<Fixed> {

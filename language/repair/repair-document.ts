@@ -36,6 +36,8 @@ export interface Repaired {
   readonly errors: readonly RangedIssue[];
   /** The issues of the repaired text. */
   readonly others: readonly RangedIssue[];
+  /** `true` if the search stopped before the last error. */
+  readonly isPartial?: true;
 }
 
 /** Characters other than white space. Longer declarations would block the editor while they are parsed. */
@@ -80,9 +82,13 @@ export function* repairDocument(
   const skipped = new Set<number>();
   for (let count = 0; trial.unread >= 0; count++) {
     yield;
-    const [explained] = syntaxErrors(trial.document, lexer, catalog, original.textDocument.getText());
-    if (count === MAX_ERRORS || context.budget.characters < 0 || /limit|fault/.test(explained.issue.code))
-      return undefined;
+    const [explained] = syntaxErrors(trial.document, lexer, catalog, [0], original.textDocument.getText());
+    if (/limit|fault/.test(explained.issue.code)) return undefined;
+    if (count === MAX_ERRORS || context.budget.characters < 0) {
+      // Without these errors, Fix All would need one pass for each.
+      const areSafe = [...errors.values()].every(({ issue }) => issue.fixes?.[0]?.isCertain);
+      return areSafe ? { errors: [...errors.values()], others: [], isPartial: true } : undefined;
+    }
     const broken = { text: trial.text, tokens: sourceTokens(lexer, trial.text), lexer, isKnown };
     const repair = yield* bestRepair(context, broken, explained, brokenExperimentOf(trial));
     const applied = repair ? [asInsertion(repair.edit, trial.text)] : skippingEdits(trial, broken);

@@ -16,11 +16,18 @@ export interface MarkedIssue {
   readonly end: number;
 }
 
-/** In the order of the text. Within a line, an unknown character is the cause of what the parser finds. */
+/** Parser errors that are explained in a section. Only the first is reported, but an explanation can move its mark. */
+const MAX_EXPLAINED = 3;
+
+/**
+ * The first errors after each of `sectionStarts`, in the order of the text. Within a line, an unknown character is the
+ * cause of what the parser finds.
+ */
 export function syntaxErrors(
   document: LangiumDocument,
   lexer: Lexer,
   catalog: Catalog,
+  sectionStarts: readonly number[],
   wholeText = document.textDocument.getText(),
 ): MarkedIssue[] {
   const byLine = new Map<number, MarkedIssue>();
@@ -31,7 +38,7 @@ export function syntaxErrors(
     const issue: SyntaxIssue = issueOf(error) ?? explainCharacter(document.textDocument.getText(), start, length);
     byLine.set(lineOf(start), { issue, start, end: start + (issue.length ?? length) });
   }
-  for (const error of parserErrors(document, lexer, catalog, wholeText)) {
+  for (const error of parserErrors(document, lexer, catalog, sectionStarts, wholeText)) {
     if (!byLine.has(lineOf(error.start))) byLine.set(lineOf(error.start), error);
   }
   return [...byLine.values()].sort((a, b) => a.start - b.start);
@@ -42,6 +49,7 @@ function parserErrors(
   { parseResult, textDocument }: LangiumDocument,
   lexer: Lexer,
   catalog: Catalog,
+  sectionStarts: readonly number[],
   wholeText: string,
 ): MarkedIssue[] {
   const text = textDocument.getText();
@@ -52,9 +60,14 @@ function parserErrors(
     before = offset;
     return isNew;
   });
+  const leading = new Set(
+    sectionStarts.flatMap((start) =>
+      independent.filter(({ token }) => isEnd(token) || token.startOffset >= start).slice(0, MAX_EXPLAINED),
+    ),
+  );
   // After a missing bracket, the parser reads the next line as the content of the bracket.
   const swallowed = new Set<number>();
-  return independent.flatMap(({ token, message, context }) => {
+  return [...leading].flatMap(({ token, message, context }) => {
     if (swallowed.has(token.startLine ?? 0)) return [];
     const found = isEnd(token) ? undefined : token;
     const previous = tokenBefore(found?.startOffset ?? text.length, parseResult, lexer);
