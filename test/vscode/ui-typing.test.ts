@@ -110,11 +110,9 @@ describe('typing with completion', () => {
   async function typeLines(lines: readonly string[]): Promise<void> {
     const { keyboard } = scenario.page;
     for (const line of lines) {
-      if (line === '}') {
-        // The editor has written this brace on the next line.
-        await keyboard.press('Control+Shift+K');
-        await keyboard.press('End');
-      } else await typeLine(line);
+      await typeLine(line);
+      // A busy editor does not always close a bracket, so its brace is removed, and typed later.
+      if (line.endsWith('{')) await keyboard.press('Delete');
       if (line.endsWith('with method')) await scenario.workbench.shoot('typing-new-axis');
       await keyboard.press('Enter');
     }
@@ -129,9 +127,10 @@ describe('typing with completion', () => {
     const person = createPerson(scenario.page);
     const lines = await inNewFile(async () => {
       await person.complete('experiment e {\ntrain leastSquares(fromCsv("./c', './cars.csv');
-      await person.press('End');
-      await person.type(' with mom');
-      await focused.filter({ has: scenario.page.getByText('momentum', { exact: true }) }).waitFor();
+      await person.type('")) with ');
+      await openListWith(' ');
+      await person.type('mom');
+      await focused.locator('.highlight').getByText('mom', { exact: true }).waitFor();
       await person.press('Enter');
     });
     assert.equal(lines[1], 'train leastSquares(fromCsv("./cars.csv")) with momentum(0.1)');
