@@ -1,8 +1,9 @@
 /** Random expressions, printed with Python's precedence and no needless brackets, keep their values after Fix All. */
 import assert from 'node:assert/strict';
+import { rowsOf } from '../../../runtime/base/expr/axis-values.ts';
 import { pick, seededStream } from '../../seeded.ts';
 import { cases, itLong } from '../../size.ts';
-import { errorsIn } from '../editor/offered-fixes.ts';
+import { experimentOf } from '../experiment-of.ts';
 import { afterFixAll } from './fix-all.ts';
 
 /** From the loosest to the tightest, as in Python's reference. */
@@ -16,6 +17,8 @@ interface Expression<T> {
 }
 
 const random = seededStream('Python expressions');
+/** The plan has the value of `f` in its axis. */
+const SWEEP = 'experiment e {\n allreduce (1 + abs(k)) * 1 MB on h100(1) using ring\n vary k = [f()]\n}';
 const VARIABLES = { a: 2, b: 3, c: 7 };
 
 const expression = <T>(level: Level, text: string, value: T): Expression<T> => ({ level, text, value });
@@ -66,9 +69,10 @@ describe('an expression of Python', () => {
     for (let i = 0; i < cases(40); i++) {
       const { text, value } = integer(3);
       const fixed = await afterFixAll(`${constants.join('')}fn f() {\n  let v = ${text}\n  return v\n}\n`);
-      // The checker evaluates the index, which is valid only for the right value.
-      const errors = await errorsIn(`${fixed}let checked = [0][abs(f() - ${value})]\n`);
-      assert.deepEqual(errors, [], `${text}\n${fixed}`);
+      const { axes } = await experimentOf(`${fixed}${SWEEP}`);
+      const [[found]] = rowsOf(axes[0]);
+      // Unlike `assert.equal`, this takes -0 for 0.
+      assert.ok(found === value, `expected ${value}, found ${found}: ${text}\n${fixed}`);
     }
   });
 });
