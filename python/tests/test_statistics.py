@@ -159,7 +159,6 @@ def terminal_tables(text: str) -> list[Table]:
 def latex_tables(text: str) -> list[Table]:
     def plain(cell: str) -> str:
         cell = cell.replace(r"\pm", "±").replace(r"\times", "×") + ("*" if "textbf" in cell else "")
-        cell = cell.replace(r"\textgreater", ">")
         return re.sub(r"\\[a-z]*|[{}$]", "", cell.replace(r"\mu", "µ")).strip()
 
     found = re.findall(r"\\caption(.*?)\n.*?\\midrule\n(.*?)\\bottomrule", text, re.S)
