@@ -306,12 +306,30 @@ function elaboratePower(node: ast.Power, context: Context): Elaborated {
 
 type Binary = ast.Arithmetic | ast.Comparison | ast.Logical;
 
+/** A sum is nested as deeply as it has terms, so a loop visits the left operands; recursion would overflow the stack. */
 export function elaborateBinary(node: Binary, context: Context): Elaborated {
+  const outer: Binary[] = [];
+  let inner = node;
+  while (continuesLeft(inner)) {
+    outer.push(inner);
+    inner = inner.left as Binary;
+  }
+  let found = applyOperator(inner, labelAt(inner.left, context) ?? elaborate(inner.left, context), context);
+  for (const next of outer.reverse())
+    found = applyOperator(next, context.keepsCalls ? found : precomputed(next.left, found, context), context);
+  return found;
+}
+
+const continuesLeft = (node: Binary): boolean =>
+  !ast.isComparison(node) && node.left?.$type === node.$type && !isChain(node.left);
+
+/** Elaborates the right operand, and combines it with the left one. */
+function applyOperator(node: Binary, leftOperand: Elaborated, context: Context): Elaborated {
   const operand = (found: Elaborated): Elaborated =>
     found.type.is === 'boolean' && ['+', '-', '*'].includes(node.operator) && methodAround(node)
       ? asNumber(found)
       : found;
-  const first = operand(labelAt(node.left, context) ?? elaborate(node.left, context));
+  const first = operand(leftOperand);
   const second = operand(labelAt(node.right, context) ?? rightSide(node.right, first.type, context));
   const hasList = first.type.is === 'list' || second.type.is === 'list';
   const [left, right] = hasList ? [first, second].map(asList) : [first, second];
