@@ -7,6 +7,7 @@ import type { Diagnostic, Position } from 'vscode-languageserver';
 import type { NetworkMistake } from '../../../runtime/api/network-picture.ts';
 import * as ast from '../../generated/ast.ts';
 import { PENDING_CODE } from '../../pending-plugins.ts';
+import { createErrorOf } from '../../semantics/unaffected-experiments.ts';
 import { declarationAt, isNamed, type Shown } from './network-at.ts';
 
 /** Needs a validated document. `own` are the networks of the declaration at the place. */
@@ -21,7 +22,12 @@ export function mistakeAt(
   const declaration = declarationAt(document, position);
   const errorsOf = (one: ast.Declaration) => errors.filter((error) => isIn(error, one, declarations, position));
   const here = declaration ? errorsOf(declaration) : errors;
-  if (own.length === 0) return mistakeOf(here[0]);
+  if (own.length === 0) {
+    if (!ast.isExperiment(declaration)) return mistakeOf(here[0]);
+    // The error can be in a declaration that the experiment uses.
+    const placed = declarations.flatMap((one) => errorsOf(one).map((error) => ({ error, nodes: [one] })));
+    return mistakeOf(createErrorOf(placed)(declaration));
+  }
   const { parserErrors, lexerErrors } = document.parseResult;
   if (parserErrors.length + lexerErrors.length === 0) return undefined;
   // An experiment is drawn with an error in a claim, but not with one in its topology.

@@ -150,6 +150,7 @@ describe('the network at the cursor', () => {
     assert.match(String(await mistakeIn('torus', '4, 4,', '4, 4, width: 3,')), /^1: .*`width`/);
     assert.match(String(await mistakeIn('switch hub', 'link gpu[g]', 'link')), /^5: /);
     assert.match(String(await mistakeIn('vary alg', '4, 4,', '4, ,')), /^1: /);
+    assert.match(String(await mistakeIn('vary alg', '4, 4,', '4, 4, width: 3,')), /^1: .*`width`/);
     assert.match(String(await mistakeIn('vary alg', 'time > 0 s', 'time >')), /^12: /);
   });
 
