@@ -68,8 +68,13 @@ export interface SeedOutcome {
   readonly loss: number | null;
   readonly diverged: boolean;
   readonly reached: boolean;
-  /** If it has reached the target between two tests: the test before, and a key that is equal for runs with the same curve. */
-  readonly earliest?: { readonly steps: number; readonly time: number; readonly curveKey: string };
+  /** If it has reached the target between two tests: the test before, the times of some steps since, and a key that is equal for runs with the same curve. */
+  readonly earliest?: {
+    readonly steps: number;
+    readonly time: number;
+    readonly times?: readonly number[];
+    readonly curveKey: string;
+  };
 }
 
 /** Means over `runs`. */

@@ -41,7 +41,6 @@ import { countMissing, withGaps } from './missing-values.ts';
 import type { Results } from './results.ts';
 import { NOTE_ON_ROUGH_LINE } from './rough-values.ts';
 import { chartsOfQuantities, withCommonAxis } from './several-quantities.ts';
-import { isIncomplete } from './statistics/outcomes.ts';
 import { isCostUnderBudget } from './training-target.ts';
 import { withUnreached } from './unreached-marks.ts';
 
@@ -196,9 +195,15 @@ function modelOf(
     return { ...whole, facets: { axis: facet.name, plots } };
   }
   const scaled = { ...values, xScale: whole.x.scale, yScale: whole.y.scale };
-  const plots = facets.map(({ value, title, data, facts, identities }) => ({
+  const plots = facets.map(({ value, title, data, facts, identities, points }) => ({
     value,
-    model: plotOf(kind, scaled, { data: { ...data, title }, facts, identities }, results, false) as SeriesChartModel,
+    model: plotOf(
+      kind,
+      scaled,
+      { data: { ...data, title }, facts, identities, points },
+      results,
+      false,
+    ) as SeriesChartModel,
   }));
   return joinFacets(chart.title, facet.name, plots);
 }
@@ -223,7 +228,7 @@ function pointsOfCells(
 function plotOf(
   kind: ChartDescriptor,
   values: Values,
-  { data, facts, identities }: Omit<PlotData, 'points'>,
+  { data, facts, identities, points: sources }: PlotData,
   results: Results,
   isAlone: boolean,
 ): ChartModel {
@@ -231,7 +236,7 @@ function plotOf(
   if (model.kind === 'heatmap') {
     const hasAllSeeds = results.nFinished === results.finished.length;
     if (!model.summary) return model;
-    const seeds = seedRange(results, model.summary.outcomes !== undefined);
+    const seeds = seedRange(data, sources, results);
     if (!hasAllSeeds) return { ...model, summary: { ...model.summary, ...seeds } };
     const valued = data.groups.flatMap(({ samples }) =>
       samples.filter(({ values }) => typeof values.value === 'number'),
@@ -250,16 +255,19 @@ function plotOf(
   return { ...model, series: withCurveSummaries(series, facts, isAlone ? goalOf(model.y) : undefined) };
 }
 
-/** The numbers of seeds of the points that have results. */
+/** The numbers of seeds of the cells with a value. The others state their own counts. */
 function seedRange(
-  { grid, isComplete, nRunsAt, outcomesAt }: Results,
-  hasOutcomes: boolean,
+  { groups }: ChartData,
+  points: PlotData['points'],
+  { isComplete, nRunsAt }: Results,
 ): Pick<TableSummary, 'nSeeds' | 'minSeeds'> {
-  const points = Array.from({ length: grid.nPoints }, (_, point) => point).filter(isComplete);
-  if (points.length === 0) return {};
-  // Cells with incomplete runs state their own counts.
-  const valued = points.filter((point) => !outcomesAt(point).some(isIncomplete));
-  const [minSeeds, nSeeds] = extent((valued.length > 0 && hasOutcomes ? valued : points).map(nRunsAt));
+  const sampled = points.map((own) => own.filter(isComplete));
+  const valued = sampled.flatMap((own, g) =>
+    own.filter((_, i) => typeof groups[g].samples[i]?.values.value === 'number'),
+  );
+  const counts = (valued.length > 0 ? valued : sampled.flat()).map(nRunsAt);
+  if (counts.length === 0) return {};
+  const [minSeeds, nSeeds] = extent(counts);
   return { nSeeds, ...(minSeeds < nSeeds && { minSeeds }) };
 }
 

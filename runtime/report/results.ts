@@ -202,12 +202,15 @@ export function collectResults(
       isLost: true,
     }),
   });
+  // A fold reads each missed run once for every point of its axis.
+  const misses = new Map<SummaryRecord, string>();
   const explained = (record: SummaryRecord, metric: string): Why => {
     if ('code' in record || !lacksCost(record, withoutRaw(metric))) return noValue(record, metric);
     const isCensored = boundOf(record, metric) !== undefined;
     const lost = { isLost: true, ...(isCensored && { isCensored }) } as const;
     if (!until) return { ...noValue(record, metric), ...lost };
-    const message = notReached(record, until, columns, scopeAtEnd(record.point, record.repeat));
+    const message = misses.get(record) ?? notReached(record, until, columns, scopeAtEnd(record.point, record.repeat));
+    misses.set(record, message);
     return {
       message,
       isUnreached: true,

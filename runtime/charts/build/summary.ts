@@ -140,7 +140,10 @@ export function summaryOfRows(report: ExperimentReport): HeatmapModel {
   const axes = report.axes.filter(({ name }) => name !== 'seed');
   const chart = report.charts.find((one) => one.kind !== 'heatmap');
   const { asked, telling } = tableColumns(report);
-  const drawn = report.metrics.filter(({ name }) => name === chart?.y.label);
+  const [criterion] = report.comparison?.criteria ?? [];
+  // Runs that stop at a target all end near it, so their result is its cost.
+  const isOfTarget = criterion?.form === 'target' && (!chart || criterion.levelOf?.label === chart.y.label);
+  const drawn = report.metrics.filter(({ name }) => name === (isOfTarget ? criterion.quantity.label : chart?.y.label));
   const hasNumbers = ({ name }: ReportColumn): boolean => report.rows.some((row) => typeof row[name] === 'number');
   const metric = [...drawn, ...asked, ...telling, ...report.metrics].find(hasNumbers) ?? { name: '', unit: '' };
   const texts = axes.filter((axis) => !hasNumbers(axis));

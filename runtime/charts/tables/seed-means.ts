@@ -41,7 +41,7 @@ export const lowerBoundIn = (row: Row, name: string): number | undefined =>
 export const hasSeeds = ({ progress, axes }: ExperimentReport): boolean =>
   (progress.seeds ?? 1) > 1 && axes.at(-1)?.name === 'seed';
 
-export interface ReportPoint extends Pick<PointStatistics, 'lowerEnds' | 'curveKey'> {
+export interface ReportPoint extends Pick<PointStatistics, 'lowerEnds' | 'curveKey' | 'untestedTimes'> {
   /** Its rows, followed by the axis values of its failed runs. */
   readonly runs: readonly Row[];
   readonly nRows: number;
@@ -63,13 +63,13 @@ export function pointsOfReport({ axes, rows, failures, statistics = [] }: Report
     points.set(key, point);
   }
   return [...points].map(([key, { runs, nRows }]) => {
-    const { outcome, columns = {}, lowerEnds, curveKey } = stored.get(key) ?? {};
+    const { outcome, columns = {}, lowerEnds, curveKey, untestedTimes } = stored.get(key) ?? {};
     const statisticsOf = (name: string): ColumnStatistics | null => {
       if (Object.hasOwn(columns, name)) return columns[name];
       const cells = runs.map((run) => run[name]);
       return cells.every((cell) => typeof cell === 'number') ? spreadOf(cells) : null;
     };
-    return { runs, nRows, outcome, statisticsOf, lowerEnds, curveKey };
+    return { runs, nRows, outcome, statisticsOf, lowerEnds, curveKey, untestedTimes };
   });
 }
 

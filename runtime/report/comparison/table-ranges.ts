@@ -3,7 +3,7 @@ import type { HeatmapModel, TableSummary } from '../../api/report.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { type Entry, leadersOf, rank } from './ranking.ts';
 import type { ScoreAt } from './scores.ts';
-import { boundOf, compareScores } from './verdict.ts';
+import { arriveTogether, boundOf, compareScores } from './verdict.ts';
 
 /** `points` has the grid point of each cell. */
 export function withCostRanges(summary: TableSummary, points: HeatmapModel['cells'], scoreAt: ScoreAt): TableSummary {
@@ -36,8 +36,7 @@ function resolvedLeaders(entries: readonly Entry[], { best }: TableSummary): rea
   const leaders = leadersOf(rank(entries, better));
   const isOpen = leaders.some(
     ({ score }) =>
-      score.range?.key !== leaders[0].score.range?.key &&
-      compareScores(leaders[0].score, score, better).verdict === 'unclear',
+      !arriveTogether(leaders[0].score, score) && compareScores(leaders[0].score, score, better).verdict === 'unclear',
   );
   return isOpen ? [] : leaders;
 }

@@ -3,7 +3,7 @@ import { stopConditionOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { SearchResult } from '../../api/report.ts';
 import { createScores } from '../comparison/scores.ts';
-import { earliestOf, mayStillLead, type Score } from '../comparison/verdict.ts';
+import { arriveTogether, earliestOf, mayStillLead, type Score } from '../comparison/verdict.ts';
 import { createLowerBounds } from '../statistics/range-ends.ts';
 import type { Views } from './create-search-report.ts';
 import { resultsOfTrial } from './judge-trial.ts';
@@ -42,7 +42,7 @@ function countOverlapping(experiment: Experiment, [best, ...others]: readonly Ra
   if (!first) return 0;
   return others.filter((trial) => {
     const score = scoreOf(trial);
-    if (score && score.range?.key === first.range?.key) return false;
+    if (score && arriveTogether(first, score)) return false;
     const low = trial.records.some(isStopped)
       ? createLowerBounds(resultsOf(trial))(expr, 0)
       : score && earliestOf(score);

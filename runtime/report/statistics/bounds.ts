@@ -26,21 +26,18 @@ export type Bounds = readonly [low: number, high: number];
 type Sides = readonly [left: number, right: number];
 
 /** Adjusts the lower bound of a cost without a value. */
-type LowOf = (bound: number, missing: Missing) => number;
+export type LowOf = (bound: number, missing: Missing) => number;
 
 const INFINITY = Number.POSITIVE_INFINITY;
 export const ANY: Bounds = [-INFINITY, INFINITY];
 
 /** The values of both sides of `<`, `<=`, `>` or `>=` that are least favourable to it. */
-function worstSides({ operator, left, right }: Comparison, scope: Scope, excess = 0): Sides {
+function worstSides({ operator, left, right }: Comparison, scope: Scope, adjust: LowOf = (bound) => bound): Sides {
   const isLess = operator.startsWith('<');
   const [smaller, larger] = isLess ? [left, right] : [right, left];
   // A diverged run loses against one that arrived, but gives no factor by which it does.
   const isDirect = isPlainMetric(smaller) && isPlainMetric(larger);
-  const lowOf: LowOf = (bound, { isUnreachable, isUnreached }) => {
-    if (isUnreachable) return isDirect ? INFINITY : bound;
-    return isUnreached ? bound * (1 + excess) : bound;
-  };
+  const lowOf: LowOf = (bound, missing) => (missing.isUnreachable && isDirect ? INFINITY : adjust(bound, missing));
   const [, high] = boundsOf(smaller, scope, lowOf);
   const [low] = Number.isFinite(high) ? boundsOf(larger, scope, lowOf) : [Number.NaN];
   return isLess ? [high, low] : [low, high];
@@ -62,6 +59,7 @@ const DECIDING: Readonly<Partial<Record<BinaryOperator, readonly BinaryOperator[
 /** A run that has missed its target needs more than its bound. This fraction exceeds only rounding errors. */
 const EXCESS = 1e-9;
 
+export const justAbove: LowOf = (bound, { isUnreached }) => (isUnreached ? bound * (1 + EXCESS) : bound);
 /** The verdict that a comparison has for all possible values, if there is one, and the values that are closest to changing it. */
 export function decideByBounds(
   comparison: Comparison,
@@ -71,7 +69,7 @@ export function decideByBounds(
     const inequality = { ...comparison, operator };
     const sides = worstSides(inequality, scope);
     if (holdsFor(inequality, sides)) return { holds: holdsFor(comparison, sides), sides };
-    if (operator === comparison.operator && holdsFor(inequality, worstSides(inequality, scope, EXCESS)))
+    if (operator === comparison.operator && holdsFor(inequality, worstSides(inequality, scope, justAbove)))
       return { holds: true, sides };
   }
   return undefined;

@@ -2,6 +2,7 @@
 import type { Progress } from '../../api/progress.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { roundSample } from '../../api/training.ts';
+import { sampleMean } from '../../base/numbers/sample-mean.ts';
 import { curveOf, samplesIn } from './curves.ts';
 import type { Outcome } from './outcomes.ts';
 
@@ -81,3 +82,11 @@ const EXCLUDED = 1e-6;
 
 /** The first value from `end` towards `value`. */
 export const justInside = (end: number, value: number): number => end + EXCLUDED * (value - end);
+
+/** The mean cost of some runs, had each arrived at its first, second, fourth, ... untested step. */
+export function meanPath(
+  runs: readonly { readonly samples?: readonly number[]; readonly cost: number }[],
+): readonly number[] {
+  const length = Math.max(0, ...runs.map(({ samples = [] }) => samples.length));
+  return Array.from({ length }, (_, k) => sampleMean(runs.map(({ samples, cost }) => samples?.[k] ?? cost)));
+}

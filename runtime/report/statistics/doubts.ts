@@ -2,7 +2,7 @@
 import type { SeedDifference } from '../../api/report.ts';
 import { differByLogarithms } from '../comparison/verdict.ts';
 import type { FigureOf, Results } from '../results.ts';
-import { type Comparison, holdsFor, valueOrMissing } from './bounds.ts';
+import { type Comparison, holdsFor, justAbove, valueOrMissing } from './bounds.ts';
 import { findRangeEnds, withEarliest } from './range-ends.ts';
 import { createDifferences, differenceIn } from './seed-noise.ts';
 
@@ -35,13 +35,14 @@ export function createDoubts(results: Results): DoubtsAt {
 
 /** `isClear`: whether the recorded values pass the paired test, which the nearest ends must then pass too. */
 function isWithinResolution(comparison: Comparison, point: number, results: Results, isClear: boolean): boolean {
-  const differenceWith = (metricOf: FigureOf): number => differenceIn(comparison, results.scopesWith(metricOf)(point));
+  const differenceWith = (metricOf: FigureOf): number =>
+    differenceIn(comparison, results.scopesWith(metricOf)(point), justAbove);
   const ends = findRangeEnds(results, differenceWith);
   if (!ends) return false;
   const recorded = differenceWith(results.finalMetric);
   const [lowest, highest] = [ends.low, ends.high].map((points) => withEarliest(results, points));
   const [low, high] = [lowest, highest].map(differenceWith);
-  const possible = [low, high, ...(low < 0 && high > 0 ? [0] : [])];
+  const possible = [low, high, ...ends.path.filter(Boolean), ...(low < 0 && high > 0 ? [0] : [])];
   if (possible.some((value) => holdsFor(comparison, [value, 0]) !== holdsFor(comparison, [recorded, 0]))) return true;
   const [first, second] = ends.curves.values();
   const arriveTogether = first.length > 1 && !second;

@@ -9,6 +9,7 @@ import { earliestOf } from '../comparison/verdict.ts';
 import { runsAt } from '../curves/curve-samples.ts';
 import type { Results } from '../results.ts';
 import { createBoundFinder } from './bisection-bounds.ts';
+import { meanPath } from './cost-range.ts';
 import { createEstimator } from './estimates.ts';
 import { describeOutcomes } from './outcomes.ts';
 import { curveKeyAt } from './range-ends.ts';
@@ -67,7 +68,7 @@ function createStoredRanges(
   experiment: Experiment,
   results: Results,
   columns: readonly Extract<Expr, { op: 'name' }>[],
-): (point: number) => Pick<PointStatistics, 'lowerEnds' | 'curveKey'> | undefined {
+): (point: number) => Pick<PointStatistics, 'lowerEnds' | 'curveKey' | 'untestedTimes'> | undefined {
   const { costs, quantities } = results;
   if (!costs) return () => undefined;
   const ofMetric = (metric: string) => (point: number) => {
@@ -96,7 +97,15 @@ function createStoredRanges(
     if (entries.length === 0) return undefined;
     return {
       lowerEnds: Object.fromEntries(entries),
-      ...(costs.hasInterval && { curveKey: curveKeyAt(point, results) }),
+      ...(costs.hasInterval && {
+        curveKey: curveKeyAt(point, results),
+        untestedTimes: meanPath(
+          runsAt(point, results).map(({ untested, metrics }) => ({
+            samples: untested?.samples?.elapsedTime,
+            cost: Number(metrics.elapsedTime),
+          })),
+        ),
+      }),
     };
   };
 }

@@ -13,6 +13,8 @@ import { isIncomplete } from './outcomes.ts';
 export interface RangeEnds {
   readonly low: ReadonlySet<number>;
   readonly high: ReadonlySet<number>;
+  /** The value if all runs arrived at their first, second, fourth, ... untested step. */
+  readonly path: readonly number[];
   /** The points that it reads, grouped by their curves. */
   readonly curves: ReadonlyMap<string, readonly number[]>;
 }
@@ -25,8 +27,12 @@ export function findRangeEnds(results: Results, valueWith: (metricOf: FigureOf) 
   const { costs } = results;
   if (!costs?.hasInterval) return undefined;
   const ranged = new Set<number>();
+  let nSamples = 0;
   const value = valueWith((run, metric) => {
-    if (costs.rangeOf(run, metric)?.form === 'between') ranged.add(run.point);
+    if (costs.rangeOf(run, metric)?.form === 'between') {
+      ranged.add(run.point);
+      nSamples = Math.max(nSamples, run.untested?.samples?.[metric]?.length ?? 0);
+    }
     return results.finalMetric(run, metric);
   });
   if (ranged.size === 0 || Number.isNaN(value)) return undefined;
@@ -41,7 +47,13 @@ export function findRangeEnds(results: Results, valueWith: (metricOf: FigureOf) 
     const all = [...moving, ...neutral];
     return new Set(neutral.length > 0 && sign * changeBy(all) > sign * changeBy(moving) ? all : moving);
   }
-  return { low: endTowards(-1), high: endTowards(1), curves };
+  const path = Array.from({ length: nSamples }, (_, k) =>
+    valueWith((run, metric) => {
+      const final = results.finalMetric(run, metric);
+      return final && (run.untested?.samples?.[metric]?.[k] ?? final);
+    }),
+  );
+  return { low: endTowards(-1), high: endTowards(1), path, curves };
 }
 
 /** The final metrics, with the arrivals of these points just after their last failed test, or where `place` puts them. */

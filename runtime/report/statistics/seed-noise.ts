@@ -11,7 +11,7 @@ import { createPointScopes, type MetricAt } from '../../base/expr/point-scope.ts
 import { compareWithinRounding } from '../../base/numbers/rounding.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import type { Results } from '../results.ts';
-import { boundsOf, type Comparison } from './bounds.ts';
+import { boundsOf, type Comparison, type LowOf } from './bounds.ts';
 
 /** `undefined` without several seeds, and for figures that have no interval. */
 export type DifferenceAt = (comparison: Comparison, point: number) => SeedDifference | undefined;
@@ -44,8 +44,8 @@ function seedsRead(comparison: Comparison, point: number, results: Results): rea
 }
 
 /** The left side minus the right one. */
-export function differenceIn({ left, right, isTolerant }: Comparison, scope: Scope): number {
-  const [a, b] = [left, right].map((side) => valueOrBound(side, scope));
+export function differenceIn({ left, right, isTolerant }: Comparison, scope: Scope, lowOf?: LowOf): number {
+  const [a, b] = [left, right].map((side) => valueOrBound(side, scope, lowOf));
   return isTolerant ? compareWithinRounding(a, b) : a - b;
 }
 
@@ -54,8 +54,8 @@ export const isWithinNoise = (difference: number, interval: number): boolean =>
   interval > 0 && Math.abs(difference) <= interval;
 
 /** A side that reads an incomplete run is represented by the bound that its recorded values give. */
-const valueOrBound = (side: Expr, scope: Scope): number => {
-  const ends = boundsOf(side, scope).filter(Number.isFinite);
+const valueOrBound = (side: Expr, scope: Scope, lowOf?: LowOf): number => {
+  const ends = boundsOf(side, scope, lowOf).filter(Number.isFinite);
   return ends.at(-1) ?? Number.NaN;
 };
 

@@ -49,15 +49,17 @@ describe('a forwarded message', () => {
     const { rows } = await reportOf(
       relay('oneHop', 'near'),
       relay('twoHops', 'receive(near, from: NEXT)'),
+      relay('gathered', 'receive(ofWorker(gather(near), 0), from: NEXT)'),
+      relay('combined', 'receive(mean(gather(near), over: workers), from: NEXT)'),
       relay('changed', 'receive(near + x, from: NEXT)'),
-      'train quadratic(dimension: 100) with m across workers(4) on ring(4, bandwidth: 1 GB/s) for 1 steps',
-      'vary m = [oneHop, twoHops, changed]',
+      'train quadratic(dimension: 100) with m across workers(4) on ring(4, bandwidth: 1 GB/s) using ring for 1 steps',
+      'vary m = [oneHop, twoHops, gathered, combined, changed]',
       'expect bytesUploaded > 0 B',
     );
     // Ten values of 32 bits, with indices of 7 bits.
     assert.deepEqual(
       rows.map(({ bytesUploaded }) => bytesUploaded),
-      [48.75, 2 * 48.75, 48.75 + 400],
+      [48.75, 2 * 48.75, 3 * 48.75, 2 * 48.75 + 400, 48.75 + 400],
     );
   });
 });

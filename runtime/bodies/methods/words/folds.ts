@@ -18,6 +18,7 @@ import {
   type Tensor,
 } from '../tensor.ts';
 import {
+  forwardedShape,
   type Outline,
   shapeOf,
   sized,
@@ -290,6 +291,7 @@ export const FOLD_WORDS: readonly Word[] = [
     name: 'ofWorker',
     doc: 'The value of one worker among gathered values. It sends nothing.',
     params: [GATHERED, WORKER_PARAM],
+    shape: forwardedShape,
     gives: 'same',
     check: ([all, worker]: unknown[], nWorkers) =>
       checkIndex(Array.isArray(all) ? all.length : nWorkers, worker, 'a worker'),

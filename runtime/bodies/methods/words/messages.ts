@@ -5,6 +5,7 @@ import type { Graph } from '../../../api/graph.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { type Mixing, metropolisMixing, mix } from '../../../training/methods/gossip/mixing.ts';
 import { markPacked } from '../packed.ts';
+import type { Tensor } from '../tensor.ts';
 import { checkAmong, startAverage } from './average.ts';
 import { checkIndex, itemOf } from './folds.ts';
 import { type Outbox, sendingCall } from './outbox.ts';
@@ -128,6 +129,11 @@ function pushing({ start, neighbours }: NonNullable<Graph['directed']>, outbox: 
   };
 }
 
+/** A vector can be sent on in the form in which it has arrived. */
+function keepEncodings(received: readonly Tensor[], { encodings }: Outbox): void {
+  for (let worker = 0; worker < received.length; worker++) received[worker].sentAs = encodings[worker];
+}
+
 export const MESSAGE_WORDS: readonly Word[] = [
   AVERAGE,
   {
@@ -221,7 +227,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
           const tensors = outbox.tensorsOn(outbox.rows);
           return (argsOf) => {
             const received = argsOf.map(([, from]) => itemOf(tensors, Number(from), 'a worker'));
-            for (const [worker, tensor] of tensors.entries()) tensor.sentAs = outbox.encodings[worker];
+            keepEncodings(tensors, outbox);
             outbox.alter();
             outbox.channel?.exchangeWith(Int32Array.from(argsOf, ([, from]) => Number(from)));
             return received;
@@ -236,6 +242,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
     params: [SENT_PARAM],
     sends: 'gather',
     givesGathered: true,
+    shape: forwardedShape,
     place: () => 'common',
     startAll: (site) =>
       sendingCall(
@@ -245,6 +252,8 @@ export const MESSAGE_WORDS: readonly Word[] = [
           const tensors = outbox.tensorsOn(outbox.rows);
           if (!isOnDevice(outbox.rows)) markPacked(tensors, outbox.rows);
           return () => {
+            // A compressor of the workers applies to a gathered value again, as in an exported method.
+            if (!outbox.messages?.send) keepEncodings(tensors, outbox);
             outbox.alter();
             outbox.channel?.reduce();
             return tensors;

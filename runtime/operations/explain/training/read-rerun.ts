@@ -58,7 +58,12 @@ export function readRerun(plan: RerunPlan, scale: LossScale, record: SummaryReco
     diverged,
     reached,
     ...(steps?.form === 'between' && {
-      earliest: { steps: steps.low, time: time?.low ?? 0, curveKey: curveKeyOf(record, plan.metric) },
+      earliest: {
+        steps: steps.low,
+        time: time?.low ?? 0,
+        times: record.untested?.samples?.elapsedTime ?? [],
+        curveKey: curveKeyOf(record, plan.metric),
+      },
     }),
   };
   const samples = samplesOf(record, plan.metric).map(({ step, value }) => ({ step, level: scale(value) }));

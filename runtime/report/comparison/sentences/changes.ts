@@ -10,7 +10,7 @@ import { quoted } from '../../../charts/sentences/words.ts';
 import { rounded } from '../../answers/words.ts';
 import { type StoredRun, totalCriterion } from '../stored-runs/stored-run.ts';
 import { changesBetween, type PointChange } from '../stored-runs/sweep-changes.ts';
-import { varies } from '../verdict.ts';
+import { arriveTogether, varies } from '../verdict.ts';
 import { criterionText, isUpperBound, valueTexts, withCaveat } from './phrases.ts';
 import { storedLeadWords } from './summary.ts';
 
@@ -84,7 +84,7 @@ function amountText(changes: readonly PointChange[], criterion: Criterion): stri
     );
     return ` from ${fromBound}${from} to ${toBound}${to}`;
   }
-  if (changes.some(({ before, after }) => before.range?.key !== after.range?.key)) return '';
+  if (changes.some(({ before, after }) => !arriveTogether(before, after))) return '';
   if (changes.some(({ before, after }) => before.value <= 0 || after.value <= 0)) return '';
   const factors = changes.map(({ before, after }) => Math.max(before.value / after.value, after.value / before.value));
   return ` by a factor of ${[...new Set(extent(factors).map((factor) => rounded(factor)))].join(' to ')}`;

@@ -67,7 +67,10 @@ export function scoreOfPoint(
 }
 
 /** The recorded values of a column at one point, with their lower ends. */
-export function sampledColumn({ runs, lowerEnds = {}, curveKey = '' }: ReportPoint, label: string): Score {
+export function sampledColumn(
+  { runs, lowerEnds = {}, curveKey = '', untestedTimes }: ReportPoint,
+  label: string,
+): Score {
   const sampled = (samples: readonly number[]): Sampled => ({
     value: sampleMean(samples),
     ...(samples.length > 1 && { samples }),
@@ -75,6 +78,9 @@ export function sampledColumn({ runs, lowerEnds = {}, curveKey = '' }: ReportPoi
   const high = sampled(
     runs.map((row) => Number(row[label] ?? (label === 'wallClock' ? row.elapsedTime : null) ?? Number.NaN)),
   );
-  const range = Object.hasOwn(lowerEnds, label) ? { low: sampled(lowerEnds[label]), high, key: curveKey } : undefined;
+  const path = ['wallClock', 'elapsedTime'].includes(label) ? untestedTimes : undefined;
+  const range = Object.hasOwn(lowerEnds, label)
+    ? { low: sampled(lowerEnds[label]), high, path, key: curveKey }
+    : undefined;
   return { ...high, nRuns: runs.length, range };
 }

@@ -4,7 +4,8 @@ import type { SeedOutcome, TimeFactors, TrainingOutcome } from '../../../api/tra
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';
 import { andList } from '../../../base/text/and-list.ts';
 import { formatNumber } from '../../../base/units/format.ts';
-import { areEqual, compareScores, type Sampled, type Score } from '../../comparison/verdict.ts';
+import { areEqual, arriveTogether, compareScores, type Sampled, type Score } from '../../comparison/verdict.ts';
+import { meanPath } from '../../statistics/cost-range.ts';
 import { percentText, timeText } from '../words.ts';
 
 export const ACTIVITIES = ['computing', 'sending', 'waiting'] as const;
@@ -54,8 +55,9 @@ export function timeScore({ runs }: Pick<TrainingOutcome, 'runs'>): Score {
   const sampled = (samples: readonly number[]): Sampled => ({ value: sampleMean(samples), samples });
   const high = sampled(runs.map(({ time }) => Number(time)));
   const low = sampled(runs.map(({ time, earliest }) => earliest?.time ?? Number(time)));
+  const path = meanPath(runs.map(({ time, earliest }) => ({ samples: earliest?.times, cost: Number(time) })));
   const key = runs.map(({ earliest }) => earliest?.curveKey).join();
-  return { ...high, nRuns: runs.length, ...(isBetweenTests({ runs }) && { range: { low, high, key } }) };
+  return { ...high, nRuns: runs.length, ...(isBetweenTests({ runs }) && { range: { low, high, path, key } }) };
 }
 
 /** Whether the order of two times depends on where their common seeds arrived between two tests. */
@@ -92,7 +94,7 @@ export function factorsComparison(first: NamedFactors, second: NamedFactors): st
   const short = [slow, fast].filter(({ fallsShort }) => fallsShort).map(({ name }) => `\`${name}\``);
   return [
     short.length > 0 && `Runs of ${andList(short)} diverge or miss the target, so their time is no time to a result.`,
-    short.length === 0 && slow.score && fast.score && slow.score.range?.key !== fast.score.range?.key
+    short.length === 0 && slow.score && fast.score && !arriveTogether(slow.score, fast.score)
       ? `${rangesText([slow.name, slow.score], [fast.name, fast.score])} A step of \`${slow.name}\` is ${ratio(stepTime, 'long')}.`
       : `\`${slow.name}\` takes ${total} as \`${fast.name}\`: ${steps}.`,
     differing.length > 0 && `Per step, ${andList(differing)}.`,

@@ -21,16 +21,21 @@ export function createTestGap(run: ObservedRun): TestGap {
   const costs = new Set(
     records.flatMap((metric) => ('isCumulative' in metric && metric.isCumulative ? metric.name : [])),
   );
-  const values = new Float64Array(meter.values.length);
-  let tested = 0;
+  const indices = meter.metrics.flatMap(({ name }, i) => (costs.has(name) ? i : []));
+  const names = ['steps', ...indices.map((i) => meter.metrics[i].name)];
+  function costsAt(step: number): readonly number[] {
+    if (!run.isMeasured) meter.measureProgress(step);
+    return [step, ...indices.map((i) => meter.values[i])];
+  }
+  let tested: readonly number[] = [0];
+  let samples: (readonly number[])[] = [];
   let firstSkipped = 0;
   let nSkipped = 0;
   let checksum = 0;
   return {
     restart(step) {
-      if (!run.isMeasured) meter.measureProgress(step);
-      values.set(meter.values);
-      tested = step;
+      tested = costsAt(step);
+      samples = [];
       nSkipped = 0;
       checksum = 0;
     },
@@ -38,16 +43,17 @@ export function createTestGap(run: ObservedRun): TestGap {
       if (nSkipped++ === 0) firstSkipped = step;
       const { x, nRows } = training.optimizerRun;
       const isPowerOfTwo = (nSkipped & (nSkipped - 1)) === 0;
+      if (!isPowerOfTwo) return;
+      samples.push(costsAt(step));
       // Reading a device would wait for it.
-      if (isPowerOfTwo) checksum += step * (isOnDevice(x) ? 1 : weightedMagnitude(x, x.length / nRows));
+      checksum += step * (isOnDevice(x) ? 1 : weightedMagnitude(x, x.length / nRows));
     },
     before({ step, hasArrived }) {
       if (nSkipped === 0 || (hasArrived && firstSkipped === step)) return {};
-      const used = meter.metrics.flatMap(({ name }, i) =>
-        costs.has(name) && Number.isFinite(values[i]) ? [[name, values[i]]] : [],
-      );
+      const known = [...names.keys()].filter((i) => [tested, ...samples].every((values) => Number.isFinite(values[i])));
       return {
-        after: { steps: tested, ...Object.fromEntries(used) },
+        after: Object.fromEntries(known.map((i) => [names[i], tested[i]])),
+        samples: Object.fromEntries(known.map((i) => [names[i], samples.map((values) => values[i])])),
         ...(Number.isFinite(checksum) && { checksum: Number(checksum.toPrecision(CHECKSUM_DIGITS)) }),
       };
     },

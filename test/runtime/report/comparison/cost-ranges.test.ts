@@ -66,6 +66,25 @@ describe('a target that is tested at an interval', () => {
     assert.deepEqual(judged(report), ['a', ['≤ 20 *', '≤ 40'], ['true', 'true']]);
   });
 
+  it('withdraws that verdict if their times cross between the tests', async () => {
+    const report = await reportOf(
+      'train quadratic([1]) with sgd(0.5) across team until distance <= 0.011 every 20 steps within 99 steps',
+      'vary (name, team) = [("a", workers(1, computeTime: 1.5 s)), ("b", workers(1, computeTime: 1 s, checkpointEvery: 15 s, checkpointTime: 30 s))]',
+      ...JUDGED,
+    );
+    assert.deepEqual(judged(report), [undefined, ['≤ 30', '≤ 50'], ['true?', 'false?']]);
+  });
+
+  it('ranks an arrival at the last step before a miss, also without a table', async () => {
+    const report = await reportOf(
+      ...race('every 20 steps within 20 steps', [0.5, 1], [0.1, 1]),
+      'repeat 2',
+      `${FASTER} significantly`,
+    );
+    assert.deepEqual(verdictsOf(report), ['true']);
+    assert.match(reportLatex(report), /textbf\{.* 20\}.*>\} 20 \(0 of 2 reached\)/s);
+  });
+
   it('does not take equal final values for equal curves', async () => {
     const report = await reportOf(...race('every 999 steps within 999 steps', [0.7, 1], [1, 2]));
     assert.deepEqual(
