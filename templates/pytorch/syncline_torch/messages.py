@@ -9,7 +9,7 @@ from typing import Any
 import torch
 from torch import Tensor
 
-from .compressed import Compressed
+from .compressed import Compressed, deliver
 from .feedback import exchange
 from .layered_state import LayeredState
 from .layout import require
