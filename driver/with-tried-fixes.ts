@@ -1,4 +1,5 @@
 /** Leaves only the quick fixes that work, for `check` and the library. */
+import { withBlockedFixes } from '../language/fixes/apply-safe-fixes.ts';
 import { rangeOf, workingFixes } from '../language/fixes/working-fixes.ts';
 import type { Environment } from './environment.ts';
 import { addressOf, type LoadedFile, type LoadedIssue } from './load-file.ts';
@@ -30,5 +31,5 @@ export async function withTriedFixes(loaded: LoadedFile, environment: Environmen
         : edited.filter(({ isCertain }) => isCertain);
     issues.push({ ...issue, ...(working.length > 0 && { fixes: working.map(({ fix }) => fix) }) });
   }
-  return { ...loaded, issues };
+  return { ...loaded, issues: withBlockedFixes(issues) };
 }

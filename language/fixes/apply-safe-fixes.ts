@@ -58,6 +58,18 @@ function safeEdits(text: string, issues: readonly PlacedIssue[], ambiguous: read
   return edits.sort((a, b) => a.start - b.start || b.end - a.end);
 }
 
+/** Turns safe fixes into suggestions in lines that `applySafeFixes` skips, because their syntax error remains. */
+export function withBlockedFixes<I extends PlacedIssue>(issues: readonly I[]): I[] {
+  const remaining = issues.filter((issue) => isSyntaxError(issue) && !issue.fixes?.[0]?.isCertain);
+  const brokenLines = new Set(remaining.map(({ place }) => place.startLine));
+  return issues.map((issue) => {
+    if (isSyntaxError(issue) || !issue.fixes?.[0]?.isCertain || !brokenLines.has(issue.place.startLine)) return issue;
+    const reason = 'correct the syntax error in this line first';
+    const fixes = issue.fixes.map(({ isCertain, ...fix }) => (isCertain ? { ...fix, isLikely: true } : fix));
+    return { ...issue, hint: issue.hint ? `${issue.hint}; ${reason}` : reason, fixes };
+  });
+}
+
 const isSyntaxError = ({ code }: PlacedIssue): boolean => code === 'syntax';
 
 /**

@@ -21,6 +21,7 @@ type Input = number | readonly (number | boolean)[] | readonly (readonly (number
 
 const SCALARS = {
   exponent: 3,
+  base: 2,
   min: -1,
   max: 2,
   k: 1,

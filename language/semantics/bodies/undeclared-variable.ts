@@ -37,13 +37,26 @@ export function undeclaredVariable(node: ast.NameReference): Issue {
   const orState = keywords.length > 1 ? `, or ${code(`state ${name} = 0`)} ${purpose}` : '';
   const end = node.$container.$cstNode?.end ?? 0;
   const isFirstUse = isAssigned(node) && uses.every(({ $cstNode }) => ($cstNode?.offset ?? 0) >= end);
-  const isSafe = keywords[0] === 'let' && isTemporary(node, uses, keywords.includes('state'));
+  const mayBeState = keywords.includes('state') && !holdsOnlyGradient(node, references);
+  const isSafe = keywords[0] === 'let' && isTemporary(node, uses, mayBeState);
   const fixes = keywords.map((keyword) => ({
     ...replaceLikelyBy(`${keyword} ${name}`, isSafe && keyword === 'let'),
     title: `Declare ${code(name)} with ${code(keyword)}`,
   }));
   return { ...issue, hint: `declare it first: ${code(`let ${name} = …`)}${orState}`, fixes: isFirstUse ? fixes : [] };
 }
+
+/** Whether the assigned value is the only gradient of the body. As a `state`, it would never be computed again. */
+function holdsOnlyGradient({ $container: line }: ast.NameReference, references: readonly ast.NameReference[]): boolean {
+  if (!ast.isAssignment(line)) return false;
+  const source = ast.isCall(line.value) ? line.value.callee : line.value;
+  const [first, ...others] = references.filter(mayComputeGradient);
+  return first !== undefined && first === source && !first.target?.ref && others.length === 0;
+}
+
+/** A declared function may compute one too. */
+const mayComputeGradient = (name: ast.NameReference): boolean =>
+  name.target?.ref ? ast.isCall(name.$container) : /^grad/.test(referredName(name));
 
 /**
  * Whether `let` is the only reading: the name is read in the block of its assignment, and nowhere without an assignment

@@ -71,6 +71,7 @@ const ELEMENTWISE: readonly Spelling[] = [
   call('int|trunc(v)', 'floor($v)', { caveat: 'it rounds negative numbers down, not toward 0' }),
   call('ln(v)', 'log($v)'),
   call('log10(v)', 'log($v) / log(10)', { caveat: 'it can differ in the last digit, also at powers of 10' }),
+  call('log(num, base)', 'log($num) / log($base)', { caveat: 'it can be inexact, also at powers of the base' }),
   call('log1p(v)', 'log(1 + $v)', { caveat: 'it is less accurate near 0' }),
   call('exp2(v)', '2 ^ $v'),
   call('pow|power(v, exponent)', '$v ^ $exponent'),

@@ -20,6 +20,15 @@ function issueOf(node: ast.Expression, left: string, right: string): SpottedIssu
   return { ...issue, spot: { node } };
 }
 
+/** `7 % (b + 1)` is a remainder in Python, and a product on paper. */
+function calledPercentage(node: ast.Call, left: string, right: string): SpottedIssue {
+  const remainder = `${left.slice(0, -1).trimEnd()} mod ${right}`;
+  const product = `${left} * ${right}`;
+  const hint = `write ${code(remainder)} for a remainder, or ${code(product)} for a product`;
+  const fixes = [replaceLikelyBy(remainder), replaceLikelyBy(product)];
+  return { ...simpleError('type/mismatch', `${code(left)} is a percentage`, hint, fixes), spot: { node } };
+}
+
 /** `loss(x)`: a built-in variable is called, whose value at another point is given by a function. */
 function calledVariable({ callee, args }: ast.Call): SpottedIssue | undefined {
   if (!ast.isNameReference(callee) || callee.target?.ref || args.length === 0) return undefined;
@@ -40,7 +49,10 @@ export function productAsCall(node: ast.Call): SpottedIssue | undefined {
   if (atPoint) return atPoint;
   if (args.length !== 1 || args[0].name !== undefined || ast.isMember(callee) || ast.isText(callee)) return undefined;
   if (ast.isNameReference(callee) && !isVariable(callee, referredName(callee))) return undefined;
-  return issueOf(node, sourceText(callee), `(${sourceText(args[0])})`);
+  const [left, right] = [sourceText(callee), `(${sourceText(args[0])})`];
+  return ast.isQuantity(callee) && left.endsWith('%')
+    ? calledPercentage(node, left, right)
+    : issueOf(node, left, right);
 }
 
 /** For a number before a word that is no unit, or a unit that does not fit. */
