@@ -66,7 +66,7 @@ describe('a search', () => {
   });
 
   it('has no best point if no trial reaches the target', async () => {
-    const claims = ['loss >= 0', 'lr > 0', 'steps >= 1', 'diverged == 0', 'not (lr == 7)'];
+    const claims = ['loss >= 0', 'lr > 0', 'steps <= 5', 'diverged == 0', 'not (lr == 7)'];
     const [{ expectations }] = await reportsOfText(
       `experiment e {
         train quadratic([1]) with sgd(lr * f) until loss <= 1e-9 within 5 steps

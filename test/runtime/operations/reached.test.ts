@@ -34,7 +34,8 @@ describe('time to a condition', () => {
       expect elapsedTime < 1 h where goal == 5`);
     assert.deepEqual(
       expectations.map(({ passed }) => passed),
-      [false, false, false, false, false, false, false, false, true],
+      // A lower bound proves that no time is negative.
+      [false, false, true, false, false, false, false, false, true],
     );
     assert.match(
       expectations[0].detail,

@@ -126,7 +126,7 @@ describe('claims', () => {
     assert.deepEqual(verdict(claim(binary(not(high), 'or', tooHigh), sizeIs('==', 4), linear)), [
       false,
       1,
-      'at size = 4 MiB, alg = b, the other value 1',
+      'at size = 4 MiB, alg = b',
     ]);
   });
 
