@@ -29,9 +29,28 @@ describe('the data of a training', () => {
                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning problem/intercept
     `));
 
+  it('can lack labels, unless the problem needs them', () =>
+    expectIssues(`
+      let points = fromCsv("./xyz.csv", labels: none)
+      problem b = leastSquares(points)
+                               ^^^^^^ problem/data needs labels, found none
+    `));
+
+  it('take a declared name `none` for its value', () =>
+    expectIssues(`
+      let none = 0
+      problem a = leastSquares(fromCsv("./xyz.csv", label: "x", judged: none), intercept: true)
+    `));
+
+  it('are not called a measurement where a problem takes no data', () =>
+    expectIssues(`
+      problem a = streamingPca(fromCsv("./xyz.csv", label: "z"))
+                               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ type/mismatch found a dataset
+    `));
+
   it('have their labels in the column with a usual name', () => {
     const labelOf = (head: string) =>
-      samplesIn({ file: `${head}\n1,0,1\n2,1,3\n`, label: '', standardized: true }).label;
+      samplesIn({ file: `${head}\n1,0,1\n2,1,3\n`, label: '', standardized: true }).target?.header;
     const heads = ['label,p1,p2', 'x,y,weight', 'a,Target,b', 'y,x1,x2', 'x,y,class', 'a,b,c'];
     assert.deepEqual(heads.map(labelOf), ['label', 'y', 'Target', 'y', 'class', 'c']);
   });

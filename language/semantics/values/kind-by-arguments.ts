@@ -1,5 +1,6 @@
 /** Selects among kinds of the same name where the place expects no category: `ring` is a topology and an algorithm. */
 
+import { AstUtils } from 'langium';
 import type { AnyDescriptor, Catalog, Param } from '../../../runtime/api/descriptor.ts';
 import { isRequired } from '../../../runtime/api/statement-kinds.ts';
 import { parseQuantity } from '../../../runtime/base/units/quantity.ts';
@@ -15,8 +16,21 @@ export function kindByArguments(
 ): AnyDescriptor | undefined {
   const called = kinds.filter((kind) => kind.name === name);
   if (called.length < 2) return called[0];
+  const table = call && dataSetInTraining(call, called);
+  if (table) return table;
   const named = called.filter((kind) => takes(kind, call?.args.map((argument) => argument.name) ?? []));
   return named.find((kind) => call && fitsCall(kind, call)) ?? named[0] ?? called[0];
+}
+
+/** In the arguments of a problem, `fromCsv` means the data set even where none is expected. */
+export function dataSetInTraining(call: ast.Call, kinds: readonly AnyDescriptor[]): AnyDescriptor | undefined {
+  const isTraining = AstUtils.hasContainerOfType(
+    call,
+    (node) => ast.isTrain(node) || (ast.isKindDeclaration(node) && node.category === 'problem'),
+  );
+  return isTraining && ast.isArgument(call.$container)
+    ? kinds.find(({ category }) => category === 'dataset')
+    : undefined;
 }
 
 /** Whether every argument has a parameter, with the right unit if it is a number, and no parameter is missing. */

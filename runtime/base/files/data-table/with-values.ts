@@ -2,7 +2,7 @@
 import type { TableColumn } from '../read-table.ts';
 
 export function withValues(
-  { name, header, unit, isPartOfName, note }: TableColumn,
+  { name, header, unit, isPartOfName, cellUnits, note }: TableColumn,
   numbers: TableColumn['numbers'],
   getCells: () => readonly string[],
 ): TableColumn {
@@ -12,6 +12,7 @@ export function withValues(
     header,
     unit,
     isPartOfName,
+    cellUnits,
     note,
     numbers,
     get cells() {

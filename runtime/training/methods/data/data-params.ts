@@ -147,7 +147,12 @@ export function checkData(
   { descriptor, values, label }: BoundKind<DatasetDescriptor>,
   wants: 'labels' | 'classes' | 'two classes' | 'real labels',
 ): readonly Finding[] {
-  const { nClasses, nLabels = 1 } = descriptor.shape(values);
+  const { nClasses, nLabels = 1, isUnlabelled } = descriptor.shape(values);
+  if (isUnlabelled) {
+    const message = `\`${problem}\` needs labels, found none in \`${label}\``;
+    const hint = 'remove `labels`, and keep the label column out of `features`; or choose a problem without labels';
+    return [{ code: 'problem/data', message, hint, param: 'data' }];
+  }
   if (nLabels > 1) {
     const message = `\`${problem}\` needs one label per sample, found ${nLabels} in \`${label}\``;
     return [{ code: 'problem/data', message, hint: 'use `network`, which learns all of them', param: 'data' }];

@@ -42,6 +42,33 @@ describe('a data set from a table', () => {
     assert.deepEqual(Array.from(all.features), [-1, 1, -1, 1]);
   });
 
+  it('has every column as a feature if it has no labels', () => {
+    const values = { file: 'u,v\n1,2\n3,4\n', label: '', standardized: false, judged: 0 };
+    assert.equal(fromCsv.guessedNumericLabel?.(values as never), 'v');
+    for (const choice of [{ labels: 'none' }, { features: ['u', 'v'] }]) {
+      const unlabelled = { ...values, ...choice } as never;
+      assert.deepEqual(fromCsv.shape(unlabelled), { nSamples: 2, nFeatures: 2, nClasses: null, isUnlabelled: true });
+      assert.deepEqual([...fromCsv.build(unlabelled).train.features], [1, 2, 3, 4]);
+      assert.equal(fromCsv.guessedNumericLabel?.(unlabelled), undefined);
+    }
+  });
+
+  it('relates its features and labels to the numbers as they are written', () => {
+    const file = 't (min),size,k,color,rate (%)\n1,2 KiB,7,red,1.5\n9,9 KiB,9,red,\n3,6 KiB,7,blue,2.5\n';
+    assert.deepEqual(fromCsv.schema?.({ file, label: '', standardized: true, judged: 2 } as never), {
+      features: [
+        { name: 't (min)', center: 2, scale: 1 },
+        { name: 'size', center: 4, scale: 2 },
+        { name: 'k', center: 7, scale: Number.POSITIVE_INFINITY },
+        { name: 'color=blue' },
+        { name: 'color=red' },
+      ],
+      label: 'rate (%)',
+      labelFactor: 0.01,
+      testRows: [4],
+    });
+  });
+
   it('rejects columns and cells that it cannot use, by name', () => {
     assert.throws(() => read('a,b\n1,2\n3,4\n', 'class'), /there is no column `class`/);
     const { notes } = read('a,class\n1,x\n2,\n3,y\n', 'class');
