@@ -93,6 +93,8 @@ export interface Neurons {
   readonly nInputs: number;
   readonly outer: number;
   readonly inner: number;
+  /** Index of the constant that is added to the output, if there is one. It belongs to no neuron. */
+  readonly intercept?: number;
 }
 
 /**

@@ -21,6 +21,8 @@ direction of a neuron follow \`dr/dt = -2 r V\` and \`dtheta/dt = -grad V\` for 
 **Signs** of outer weights never change as long as \`lr |V| < 1\` with \`V = dF/da / |w|\`: the network must be initialized with both signs. A
 neuron with \`a = 0\` or \`w = 0\` has no mass and stays as it is.
 
+**An intercept** belongs to no neuron, and takes plain gradient steps. The written form leaves it at its start.
+
 The paper does not give this exact form of the step size; it follows from the invariances.
 
 **Validated** invariance to 1e-12 over 50 steps where gradient descent differs by several percent; outer weights keep their signs; on \`teacherStudent\`,
@@ -56,13 +58,14 @@ optimizer neuronSteps(lr: positive) {
   requires: () => [],
   build: ({ lr, schedule }) => ({
     start(setting) {
-      const { count, nInputs, inner, outer } = setting.problem.neurons!;
+      const { count, nInputs, inner, outer, intercept } = setting.problem.neurons!;
       const rateAt = scheduled(lr, schedule);
       const optimizerRun = startGradientMethod(
         {
           init: () => ({}),
           update(_state, x, g, step) {
             const rate = rateAt(step);
+            if (intercept !== undefined) x[intercept] -= rate * g[intercept];
             for (let j = 0; j < count; j++) {
               const from = inner + j * nInputs;
               let squared = 0;
