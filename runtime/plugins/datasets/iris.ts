@@ -1,9 +1,12 @@
 /** Fisher's iris flowers. */
-import { defineDataset } from '../../api/dataset.ts';
+import { defineDataset, type FeatureSchema } from '../../api/dataset.ts';
+import type { Dataset } from '../../api/oracles.ts';
 import { splitSamples } from '../../training/index.ts';
 import { IRIS } from './generated/iris-measurements.ts';
 
-const N_FEATURES = 4;
+const FEATURES = ['sepal length', 'sepal width', 'petal length', 'petal width'];
+const SPECIES = ['setosa', 'versicolor', 'virginica'];
+const N_FEATURES = FEATURES.length;
 const PER_SPECIES = 50;
 
 export const iris = defineDataset({
@@ -31,29 +34,33 @@ separate, the other two overlap. 120 flowers are training samples, 30 are test s
   },
   examples: ['iris', 'iris(standardized: false)'],
   shape: () => ({ nSamples: 120, nFeatures: N_FEATURES, nClasses: IRIS.length }),
-  build: ({ standardized }) => {
-    const nSamples = IRIS.length * PER_SPECIES;
-    const features = new Float64Array(nSamples * N_FEATURES);
-    const labels = Float64Array.from({ length: nSamples }, (_, i) => i % IRIS.length);
-    for (let i = 0; i < nSamples; i++) {
-      const flower = Math.floor(i / IRIS.length);
-      for (let j = 0; j < N_FEATURES; j++) {
-        const place = 2 * (flower * N_FEATURES + j);
-        features[i * N_FEATURES + j] = Number(IRIS[labels[i]].slice(place, place + 2)) / 10;
-      }
-    }
-    if (standardized) standardize(features, N_FEATURES);
-    return splitSamples({ nSamples, nFeatures: N_FEATURES, nClasses: IRIS.length, features, labels }, 5);
-  },
+  schema: ({ standardized }) => ({ features: readFlowers(standardized).schemas, label: 'species', classes: SPECIES }),
+  build: ({ standardized }) => splitSamples(readFlowers(standardized).all, 5),
 });
 
-function standardize(features: Float64Array, d: number): void {
-  const n = features.length / d;
-  for (let j = 0; j < d; j++) {
-    let mean = 0;
-    for (let i = 0; i < n; i++) mean += features[i * d + j] / n;
-    let variance = 0;
-    for (let i = 0; i < n; i++) variance += (features[i * d + j] - mean) ** 2 / n;
-    for (let i = 0; i < n; i++) features[i * d + j] = (features[i * d + j] - mean) / Math.sqrt(variance);
+function readFlowers(standardized: boolean): { readonly all: Dataset; readonly schemas: readonly FeatureSchema[] } {
+  const nSamples = IRIS.length * PER_SPECIES;
+  const features = new Float64Array(nSamples * N_FEATURES);
+  const labels = Float64Array.from({ length: nSamples }, (_, i) => i % IRIS.length);
+  for (let i = 0; i < nSamples; i++) {
+    const flower = Math.floor(i / IRIS.length);
+    for (let j = 0; j < N_FEATURES; j++) {
+      const place = 2 * (flower * N_FEATURES + j);
+      features[i * N_FEATURES + j] = Number(IRIS[labels[i]].slice(place, place + 2)) / 10;
+    }
   }
+  const schemas = FEATURES.map((name, j) => ({ name, ...(standardized && standardize(features, j)) }));
+  return { all: { nSamples, nFeatures: N_FEATURES, nClasses: IRIS.length, features, labels }, schemas };
+}
+
+/** Changes the feature `j` in place. */
+function standardize(features: Float64Array, j: number): Pick<FeatureSchema, 'center' | 'scale'> {
+  const d = N_FEATURES;
+  const n = features.length / d;
+  let mean = 0;
+  for (let i = 0; i < n; i++) mean += features[i * d + j] / n;
+  let variance = 0;
+  for (let i = 0; i < n; i++) variance += (features[i * d + j] - mean) ** 2 / n;
+  for (let i = 0; i < n; i++) features[i * d + j] = (features[i * d + j] - mean) / Math.sqrt(variance);
+  return { center: mean, scale: Math.sqrt(variance) };
 }

@@ -142,6 +142,14 @@ the sparse weights, without noise they do not.`,
       dimension: 2 * d,
       labels: { nClasses: null },
       data: train,
+      model: () => ({
+        data,
+        inputLayers: ['u', 'v'],
+        linear(x) {
+          weightsAt(x);
+          return Float64Array.from([...w, 0]);
+        },
+      }),
       ...(nSamples <= MOST_CURVATURES && {
         curvatures: {
           count: nSamples,
