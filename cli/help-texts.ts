@@ -154,6 +154,26 @@ Examples:
   $ syncline explain examples/bottleneck.syncline race --point 0 --point 1
   $ syncline explain examples/bottleneck.syncline idle --format json`;
 
+const REPEATED_RUN = `Stored results have no weights, so the one run is repeated from its stored plan. Exits with 1 if it
+ends with other metrics than its record. A search gives its best trial.`;
+
+const WEIGHTS = `
+Weights have the names of their columns, layers or states. A linear model also has a coefficient in the units of
+the data. A sampler gives one row per particle.
+
+${REPEATED_RUN}
+
+Examples:
+  $ syncline weights examples/own-data.syncline --point 0 > weights.csv`;
+
+const PREDICTIONS = `
+Each test sample has its row in the data file, its label and the prediction; classes also have probabilities.
+
+${REPEATED_RUN}
+
+Examples:
+  $ syncline predictions examples/own-data.syncline --point 0 > predictions.csv`;
+
 const SCHEDULE = `
 Steps, ranks and chunks are numbered from 0. A transfer reduces or copies one or more chunks. The schedule is
 verified to be correct. A tree shows the route of chunks to the root and back; chunks with the same tree share a drawing.
@@ -338,6 +358,8 @@ export const HELP = {
   test: TEST,
   plan: PLAN,
   explain: EXPLAIN,
+  weights: WEIGHTS,
+  predictions: PREDICTIONS,
   schedule: SCHEDULE,
   planTraining: PLAN_TRAINING,
   import: IMPORT,

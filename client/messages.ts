@@ -151,6 +151,8 @@ export type FromPanel =
   | { readonly type: 'saveData' }
   /** Save the messages of the run with these axis values. */
   | { readonly type: 'savePoint'; readonly axes: Readonly<Record<string, AxisValue | null>>; readonly format?: 'trace' }
+  /** Save its final weights or its predictions. */
+  | { readonly type: 'saveModel'; readonly axes: Readonly<Record<string, AxisValue | null>> }
   /** Debug the run with these axis values. */
   | { readonly type: 'debugPoint'; readonly axes: Readonly<Record<string, AxisValue | null>> }
   /** Analyse the run with these axis values; the answer is `details`. Without `replay`, stored curves are preferred. */

@@ -158,6 +158,7 @@ function onRequest(client: SynclineLanguage, runs: RunController, results: Resul
   else if (request.type === 'saveChart') call('syncline.saveChart', request.chart);
   else if (request.type === 'saveData') call('syncline.saveData');
   else if (request.type === 'savePoint') call('syncline.savePoint', { axes: request.axes, format: request.format });
+  else if (request.type === 'saveModel') call('syncline.saveModel', { axes: request.axes });
   else if (request.type === 'debugPoint')
     void vscode.commands.executeCommand(DEBUG_COMMAND, source ?? uri, experiment, request.axes);
   else if (request.type === 'revealLink') void revealLink(runs, results, request);

@@ -12,15 +12,13 @@ import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
 import { type ExplanationDetails, linesOfTopologies } from '../runtime/api/point-details.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
 import type { ExplainedTrainings, RerunPlan, TrainingExplanation } from '../runtime/api/training-explanation.ts';
-import { printAxisValue } from '../runtime/base/expr/axis-values.ts';
-import { shownUnit } from '../runtime/base/units/format.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
 import { askPointProcess } from '../runtime/host/process/ask-point-process.ts';
 import { createRunner, RunCrash } from '../runtime/host/process/start-run.ts';
 import { sweepRunner } from '../runtime/host/process/sweep-runner.ts';
 import { createExpansion, type Expansion } from '../runtime/operations/expand.ts';
 import { explainTraining } from '../runtime/operations/explain/training/explain-training.ts';
-import { type AxisText, comparisonText, distinctName } from '../runtime/report/explanation/comparison-text.ts';
+import { comparisonText, distinctName } from '../runtime/report/explanation/comparison-text.ts';
 import { explanationText } from '../runtime/report/explanation/explanation-text.ts';
 import { missingSets, withRivalSets } from '../runtime/report/explanation/gap-reason.ts';
 import { trainingComparison, trainingText } from '../runtime/report/explanation/training/training-text.ts';
@@ -29,8 +27,7 @@ import { showsSeed } from '../runtime/report/rows.ts';
 import { chooseExperiments, listExperiments } from './choose-experiments.ts';
 import { count } from './count.ts';
 import { type Environment, UsageError } from './environment.ts';
-
-const MAX_LISTED = 20;
+import { axisTexts, labelOf, listPoints } from './point-labels.ts';
 
 export interface ExplainRequest {
   readonly file: string;
@@ -182,25 +179,8 @@ function chooseExperiment(all: readonly Experiment[], { experiment: name, file }
 
 function choosePoints(points: readonly number[], expansion: Expansion, name: string): readonly number[] {
   const { nPoints } = expansion;
-  const first = Array.from({ length: Math.min(nPoints, MAX_LISTED) }, (_, point) => point);
   if (points.length > 2) throw new UsageError(`expected one or two points, found ${points.length}`);
-  if (points.length === 0 && nPoints <= 2) return first;
+  if (points.length === 0 && nPoints <= 2) return Array.from({ length: nPoints }, (_, point) => point);
   if (points.length > 0 && points.every((point) => point < nPoints)) return [...new Set(points)];
-  const listed = first.map((point) => `\n  --point ${point}  ${labelOf(expansion, point)}`).join('');
-  const rest = nPoints > MAX_LISTED ? '\n  ...' : '';
-  throw new UsageError(`\`${name}\` has ${count(nPoints, 'point')}; choose one or two:${listed}${rest}`);
+  throw new UsageError(`\`${name}\` has ${count(nPoints, 'point')}; choose one or two:${listPoints(expansion)}`);
 }
-
-function axisTexts({ axes, axesAt }: Expansion, point: number): readonly AxisText[] {
-  const values = axesAt(point);
-  return axes.map((axis) => ({
-    name: axis.name,
-    text: printAxisValue(values[axis.name], shownUnit(axis)),
-    standsAlone: typeof values[axis.name] === 'string',
-  }));
-}
-
-const labelOf = (expansion: Expansion, point: number): string =>
-  axisTexts(expansion, point)
-    .map(({ name, text }) => `${name} = ${text}`)
-    .join(', ');

@@ -77,6 +77,8 @@ export type Row = Readonly<Record<string, Cell>>;
 export type Report<R extends Row = Row> = Omit<ExperimentReport, 'rows'> & {
   readonly rows: readonly R[];
   readonly issues: readonly FoundIssue[];
+  /** For a training: what `weights` needs to repeat a run. It is opaque JSON, and not enumerable. */
+  readonly storedPlan?: unknown;
   /** With the option `traces`: one per row. */
   readonly traces?: readonly RunTrace[];
 };
@@ -106,4 +108,27 @@ export interface FinishedRun<R extends Row = Row> {
   /** Number of finished runs, and number of all runs, of the experiment. */
   readonly done: number;
   readonly total: number;
+}
+
+export interface TableOptions extends CheckOptions, Pick<RunOptions, 'signal'> {
+  /** Needed if the file has several trainings. */
+  readonly experiment?: string;
+  /** The index of a point in the sweep, from 0. Needed for several points, except for the best trial of a search. */
+  readonly point?: number;
+  /** The seed of the run; by default the first. */
+  readonly seed?: number;
+  /** Called while a long run is repeated. */
+  onProgress?(progress: { readonly done: number; readonly total: number }): void;
+}
+
+/** A table of the final model of one run. */
+export interface RunTable {
+  /** The values of the axes, and `seed`. */
+  readonly axes: Readonly<Record<string, AxisValue>>;
+  readonly columns: readonly string[];
+  readonly rows: readonly Row[];
+  /** Sentences on how to read the table. */
+  readonly notes: readonly string[];
+  /** The text that the command line prints. */
+  toCsv(): string;
 }

@@ -140,6 +140,10 @@ export function createResults({
       void import('./save.ts').then(({ askToSavePoint }) =>
         askToSavePoint(experiment, { axes: message.axes, file: message.format, lines }),
       );
+    } else if (message.type === 'saveModel') {
+      void import('./save.ts').then(({ askToSaveModel }) =>
+        askToSaveModel(experiment, session.view().report, message.axes),
+      );
     } else if (message.type === 'writeChart' && editor.file() === file) {
       void write(name, writtenChoice(session.view().report, message.chart, message.choice));
     } else if (message.type === 'writeBest' && editor.file() === file) {

@@ -3,6 +3,7 @@
 import { askOfPoint } from '../browser/ask-workers.ts';
 import type { PointQuestion } from '../browser/tasks.ts';
 import { chartFileName, dataFileName } from '../client/panel/file-name.ts';
+import { MODEL_FORMATS, MODEL_PROMPT, modelCsv, rowAt, UNFINISHED_RUN } from '../client/panel/model-formats.ts';
 import type { ShownCharts } from '../client/panel/page-charts.ts';
 import { POINT_FORMATS } from '../client/panel/point-formats.ts';
 import { defaultsOf } from '../runtime/api/descriptor.ts';
@@ -48,6 +49,27 @@ export async function askToSavePoint(experiment: Experiment, question: PointQues
   else download(answer.text, dataFileName(`${experiment.name}-${format}`, extension));
 }
 
+/** Repeats one training run, and saves its weights or predictions. */
+export async function askToSaveModel(
+  experiment: Experiment,
+  report: ExperimentReport | null | undefined,
+  axes: PointQuestion['axes'],
+): Promise<void> {
+  const recorded = rowAt(report, axes);
+  if (!recorded) return alert(UNFINISHED_RUN);
+  const formats = MODEL_FORMATS.map(({ table, label, detail }) => ({ table, name: label, summary: detail }));
+  const table = (await choose(MODEL_PROMPT, formats))?.table;
+  if (!table) return;
+  const answer = await withProgress(`Repeating a run of ${experiment.name}`, (signal, show) =>
+    askOfPoint(startWorker, experiment, { axes, model: { table, recorded } }, signal, ({ done, total }) =>
+      show(done / total),
+    ),
+  );
+  if (!answer) return;
+  if ('problem' in answer) alert(answer.problem);
+  else download(modelCsv(JSON.parse(answer.text)), dataFileName(`${experiment.name}-${table}`, 'csv'));
+}
+
 async function saveData(exporter: ExporterDescriptor, { report, source, experiment, shown }: SaveRequest) {
   const { params, extension, drawsCharts } = exporter;
   const charts = drawsCharts ? await shown.models() : undefined;
@@ -74,4 +96,27 @@ function download(content: string | Uint8Array, name: string): void {
   link.download = name;
   link.click();
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
+}
+
+/** Shows a dialog while `work` runs; `undefined` if the user cancels it. */
+async function withProgress<T>(
+  title: string,
+  work: (signal: AbortSignal, show: (share: number) => void) => Promise<T>,
+): Promise<T | undefined> {
+  const dialog = Object.assign(document.createElement('dialog'), { className: 'choose', ariaLabel: title });
+  const heading = Object.assign(document.createElement('h2'), { textContent: title });
+  const bar = Object.assign(document.createElement('progress'), { ariaLabel: title });
+  const cancel = Object.assign(document.createElement('button'), { type: 'button', textContent: 'Cancel' });
+  const abort = new AbortController();
+  cancel.addEventListener('click', () => dialog.close());
+  dialog.addEventListener('close', () => abort.abort());
+  dialog.append(heading, bar, cancel);
+  document.body.append(dialog);
+  dialog.showModal();
+  try {
+    const result = await work(abort.signal, (share) => bar.setAttribute('value', String(share)));
+    return abort.signal.aborted ? undefined : result;
+  } finally {
+    dialog.remove();
+  }
 }

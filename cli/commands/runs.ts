@@ -95,7 +95,7 @@ function label(store: ProjectStore, { id }: PastRun, labels: RunLabels, { stderr
 }
 
 /** By its name or the start of its id; the latest one by default. */
-function runNamed(all: readonly PastRun[], name: string | undefined): PastRun {
+export function runNamed(all: readonly PastRun[], name: string | undefined): PastRun {
   if (all.length === 0) throw new UsageError('no run has been recorded yet');
   if (name === undefined) return all[0];
   const exact = all.filter((run) => run.name === name || run.id === name);

@@ -76,6 +76,7 @@ const schema = v.variant('type', [
     file: v.exactOptional(v.string()),
     line: v.pipe(count, v.minValue(1)),
   }),
+  v.strictObject({ type: v.literal('saveModel'), axes }),
   v.strictObject({ type: v.literal('debugPoint'), axes }),
   v.strictObject({ type: v.literal('charts'), models: v.array(shownChartSchema) }),
   v.strictObject({ type: v.literal('drawChart'), nth: count, chart: count, choice, earlier }),

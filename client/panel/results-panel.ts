@@ -15,7 +15,7 @@ import { freshNonce, panelHtml } from './panel-html.ts';
 import { panelStyle } from './panel-style.ts';
 import { DETAILS_COMMAND, EXPLAIN_COMMAND } from './point-details.ts';
 import { readPanelMessage } from './read-panel-message.ts';
-import { createViewSender } from './view-sender.ts';
+import { createViewSender, withoutParticles } from './view-sender.ts';
 
 export const PANEL_TYPE = 'syncline.results';
 
@@ -167,7 +167,7 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
 
   return {
     show(view) {
-      if (!first) void makePage(view);
+      if (!first) void makePage(withoutParticles(view));
       views.show(view);
     },
     move(source) {

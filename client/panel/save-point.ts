@@ -39,7 +39,7 @@ export async function savePoint(
 }
 
 /** The axis values of the only row, or of one that the user selects. */
-async function choosePoint(results: Results): Promise<PlaceOfPoint | undefined> {
+export async function choosePoint(results: Results): Promise<PlaceOfPoint | undefined> {
   const { report } = results.view();
   if (!report || report.rows.length === 0) return say(`${results.experiment} has no points yet.`);
   const { axes, rows } = report;

@@ -18,6 +18,7 @@ import { chartFileName, dataFileName } from './file-name.ts';
 import { POINT_FORMATS, type PointFormat } from './point-formats.ts';
 import { savePoint } from './save-point.ts';
 
+export { saveModel } from './save-model.ts';
 export { savePoint };
 
 /** Returns the written file; `undefined` if the user cancelled, or there is nothing to save. */
@@ -130,7 +131,11 @@ export async function askForFile({ uri, source = uri }: Results, name: string, f
   return vscode.window.showSaveDialog({ defaultUri, filters });
 }
 
-export async function write(bytes: Uint8Array, file: vscode.Uri | undefined): Promise<vscode.Uri | undefined> {
+export async function write(
+  bytes: Uint8Array,
+  file: vscode.Uri | undefined,
+  notes = '',
+): Promise<vscode.Uri | undefined> {
   if (!file) return undefined;
   try {
     await vscode.workspace.fs.writeFile(file, bytes);
@@ -139,7 +144,7 @@ export async function write(bytes: Uint8Array, file: vscode.Uri | undefined): Pr
     void vscode.window.showErrorMessage(`${vscode.workspace.asRelativePath(file)} could not be written: ${reason}`);
     return undefined;
   }
-  const said = vscode.window.showInformationMessage(`Saved ${vscode.workspace.asRelativePath(file)}.`, 'Open');
+  const said = vscode.window.showInformationMessage(`Saved ${vscode.workspace.asRelativePath(file)}.${notes}`, 'Open');
   void said.then((chosen) => chosen && vscode.commands.executeCommand('vscode.open', file));
   return file;
 }

@@ -64,7 +64,7 @@ export function createViewSender(firstSource: string, post: (message: ToPanel) =
     show(view) {
       // A change of state is sent immediately.
       if (latest?.state !== view.state) isDrawing = false;
-      latest = view;
+      latest = withoutParticles(view);
       send();
     },
     move(next) {
@@ -90,6 +90,13 @@ export function createViewSender(firstSource: string, post: (message: ToPanel) =
       isLoaded = false;
     },
   };
+}
+
+/** The page draws particles from its charts. Their values are only saved, and can be millions. */
+export function withoutParticles(view: ResultsView): ResultsView {
+  if (!view.report?.particles) return view;
+  const { particles: _particles, ...report } = view.report;
+  return { ...view, report };
 }
 
 /** `latest`, without the rows that are left for the messages after this one. */

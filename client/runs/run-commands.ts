@@ -4,6 +4,7 @@ import type { StoppedExperiment } from '../../runtime/api/plan.ts';
 import type { SynclineLanguage } from '../language-client.ts';
 import type { ResultsView } from '../messages.ts';
 import type { AskOfPoint } from '../panel/ask-of-point.ts';
+import type { ModelToSave } from '../panel/save-model.ts';
 import type { PointToSave } from '../panel/save-point.ts';
 import { revealLine } from '../reveal-line.ts';
 import { isPlanned, type PlannedText, planText, requestOf, stoppedIn } from './plan-text.ts';
@@ -54,6 +55,10 @@ export function registerRunCommands(
     register('syncline.saveData', async (uri?: unknown, name?: unknown, target?: unknown) => {
       const results = await resultsOf(runs, uri, name, 'Which results do you want to save?');
       return results && (await saving()).saveData(runs, results, ask, uriArgument(target));
+    }),
+    register('syncline.saveModel', async (uri?: unknown, name?: unknown, model?: ModelToSave) => {
+      const results = await resultsOf(runs, uri, name, 'From which results do you want to save a model?');
+      return results && (await saving()).saveModel(results, ask, model ?? {});
     }),
     register('syncline.savePoint', async (uri?: unknown, name?: unknown, point?: PointToSave) => {
       const results = await resultsOf(runs, uri, name, 'From which results do you want to save a point?');

@@ -37,6 +37,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   const heading = element('h2');
   const title = element('p', { class: 'detail point-title' });
   const save = element('button', { type: 'button', class: 'action', hidden: true }, 'Save');
+  const saveModel = element('button', { type: 'button', class: 'action', hidden: true }, 'Save model');
   const debug = element('button', { type: 'button', class: 'action', hidden: true }, 'Debug');
   const closer = element('button', { type: 'button', class: 'action' }, 'Close');
   const replay = element('button', { type: 'button', class: 'action', hidden: true });
@@ -48,7 +49,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   const root = element(
     'section',
     { class: 'card point', hidden: true },
-    element('div', { class: 'timeline-head' }, heading, seeds, replay, debug, save, closer),
+    element('div', { class: 'timeline-head' }, heading, seeds, replay, debug, save, saveModel, closer),
     title,
     explanation,
     message,
@@ -83,6 +84,8 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   let pending: CreateTimeline | undefined;
   save.title = 'Save the messages as a trace for Perfetto or as XML for MSCCL';
   save.addEventListener('click', () => axes && post({ type: 'savePoint', axes }));
+  saveModel.title = 'Save the final weights or particles, or the predictions, as CSV';
+  saveModel.addEventListener('click', () => axes && post({ type: 'saveModel', axes }));
   debug.addEventListener('click', () => axes && post({ type: 'debugPoint', axes }));
   closer.addEventListener('click', close);
   seeds.addEventListener('change', () => {
@@ -109,7 +112,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     timeline = undefined;
     pending = undefined;
     title.textContent = '';
-    save.hidden = replay.hidden = true;
+    save.hidden = saveModel.hidden = replay.hidden = true;
     explanation.replaceChildren();
     content.replaceChildren();
     message.textContent = text;
@@ -177,7 +180,10 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
 
   function draw(details: PointDetails): void {
     message.textContent = '';
-    if (details.kind === 'slow' || details.kind === 'training') void offerExplanation();
+    if (details.kind === 'slow' || details.kind === 'training') {
+      saveModel.hidden = !view?.report?.rows.some(isOpen);
+      void offerExplanation();
+    }
     if (details.kind === 'slow') {
       const missing = curves.element.hidden ? 'These results have no curves of this point. ' : '';
       const duration = details.duration ?? 'as long as its run';

@@ -8,7 +8,7 @@ import path from 'node:path';
 const noteOf = (results: string): string => path.join(path.dirname(results), `.${path.parse(results).name}.source`);
 
 /** The existing files that `named` can mean. All other paths are absolute. */
-function sourcesOf(results: string, named: string): string[] {
+export function sourcesOf(results: string, named: string): string[] {
   const note = noteOf(results);
   const candidates = existsSync(note)
     ? [path.resolve(path.dirname(results), readFileSync(note, 'utf8'))]

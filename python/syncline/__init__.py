@@ -6,11 +6,26 @@
 's'
 """
 
-from .details import best, traces
+from .details import best, particles, traces
 from .errors import Issue, SynclineError, SynclineWarning
+from .models import predictions, standardization, weights
 from .results import check, explain, run, run_all
 
-__all__ = ["Issue", "SynclineError", "SynclineWarning", "best", "check", "explain", "run", "run_all", "traces"]
+__all__ = [
+    "Issue",
+    "SynclineError",
+    "SynclineWarning",
+    "best",
+    "check",
+    "explain",
+    "particles",
+    "predictions",
+    "run",
+    "run_all",
+    "standardization",
+    "traces",
+    "weights",
+]
 
 
 def load_ipython_extension(shell: object) -> None:

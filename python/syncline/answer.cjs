@@ -9,13 +9,25 @@ const library = isOld ? undefined : require('./node/dist/library.cjs');
 
 const interrupt = new AbortController();
 
+/** Progress is written before the result, as lines of its own. */
+const tableOf = (name) => (source, options) =>
+  library[name](source, {
+    ...options,
+    signal: interrupt.signal,
+    onProgress: ({ done }) => process.stdout.write(`${JSON.stringify({ progress: done })}\n`),
+  });
+
 const functions = {
+  weights: tableOf('weights'),
+  predictions: tableOf('predictions'),
+  standardization: tableOf('standardization'),
   check: (source, options) => library.check(source, options),
   explain: (source, options) => library.explain(source, { ...options, signal: interrupt.signal }),
   run: async (source, options) => {
     const reports = await library.run(source, { ...options, traces: true, signal: interrupt.signal });
     return reports.map((report) => ({
       ...report,
+      storedPlan: report.storedPlan,
       charts: report.charts.map(library.chartSvg),
       expectations: report.expectations.map(({ measured, unit, shownAs, digits, ...claim }) => ({
         ...claim,

@@ -13,7 +13,7 @@ from concurrent.futures import Future, wait
 from contextlib import suppress
 from pathlib import Path
 from threading import Lock, Thread
-from typing import IO, Any, Dict, Optional
+from typing import IO, Any, Dict, Mapping, Optional
 
 from .errors import Issue, SynclineError
 
@@ -57,6 +57,21 @@ def read_line(stream: IO[str]) -> str:
     return line.result()
 
 
+def read_answer(stream: IO[str]) -> str:
+    """Shows the lines of progress that precede the answer, in a terminal or a notebook."""
+    is_watched = "ipykernel" in sys.modules or (sys.stderr is not None and sys.stderr.isatty())
+    shown = ""
+    try:
+        while (line := read_line(stream)).startswith('{"progress":'):
+            if is_watched:
+                shown = f"training: {json.loads(line)['progress']:3} %"
+                print(shown, end="\r", file=sys.stderr, flush=True)
+        return line
+    finally:
+        if shown:
+            print(" " * len(shown), end="\r", file=sys.stderr, flush=True)
+
+
 def wait_for_exit(process: subprocess.Popen[str], seconds: float) -> None:
     deadline = time.monotonic() + seconds
     while process.poll() is None and time.monotonic() < deadline:
@@ -73,7 +88,7 @@ class Library:
         self._owner = 0
         self._environment: Dict[str, str] = {}
 
-    def call(self, name: str, source: Dict[str, str], options: Dict[str, Any]) -> Any:
+    def call(self, name: str, source: Mapping[str, Any], options: Dict[str, Any]) -> Any:
         request = json.dumps({"call": name, "source": source, "options": {**options, "cwd": os.getcwd()}})
         with self._lock:
             process = self._running()
@@ -81,7 +96,7 @@ class Library:
             try:
                 process.stdin.write(f"{request}\n")
                 process.stdin.flush()
-                line = read_line(process.stdout)
+                line = read_answer(process.stdout)
             except BaseException:
                 # After Ctrl-C, the answer would be mistaken for the answer to the next call.
                 try:

@@ -10,6 +10,7 @@ from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
 import pandas as pd
 
 from .arguments import Plugins, options_of
+from .attachment import Attachment
 from .errors import Issue, SynclineError, SynclineWarning
 from .process import LIBRARY
 
@@ -67,7 +68,7 @@ def run_all(
 def check(source: Source, *, plugins: Plugins = (), **values: Any) -> List[Issue]:
     """Returns the errors and warnings of a file without running it."""
     options = options_of(values, plugins)
-    return [Issue.of(issue) for issue in LIBRARY.call("check", _source(source), options)]
+    return [Issue.of(issue) for issue in LIBRARY.call("check", source_of(source), options)]
 
 
 def explain(
@@ -88,7 +89,7 @@ def explain(
     options["point"] = pd.Series(point, dtype="int64").tolist()
     if experiment:
         options["experiment"] = experiment
-    explained: Dict[str, Any] = LIBRARY.call("explain", _source(source), options)
+    explained: Dict[str, Any] = LIBRARY.call("explain", source_of(source), options)
     return explained
 
 
@@ -117,14 +118,14 @@ def reports_of(source: Source, options: Dict[str, Any]) -> List[Dict[str, Any]]:
 def _run(source: Source, options: Dict[str, Any]) -> Any:
     """`fresh=True` is the option, unless the file has a constant or an axis of this name."""
     try:
-        return LIBRARY.call("run", _source(source), options)
+        return LIBRARY.call("run", source_of(source), options)
     except SynclineError as error:
         values = dict(options.get("set", {}))
         fresh = values.pop("fresh", None)
         if not isinstance(fresh, bool) or "no axis `fresh`" not in str(error):
             raise
     others = {name: value for name, value in options.items() if name != "set"}
-    return LIBRARY.call("run", _source(source), {**others, **({"set": values} if values else {}), "fresh": fresh})
+    return LIBRARY.call("run", source_of(source), {**others, **({"set": values} if values else {}), "fresh": fresh})
 
 
 def frame_of(report: Mapping[str, Any]) -> pd.DataFrame:
@@ -144,7 +145,10 @@ def frame_of(report: Mapping[str, Any]) -> pd.DataFrame:
         "answer": report.get("answer", {}).get("text", "").replace("`", ""),
         # Stored as a string, because pandas copies the attributes in every operation.
         **({"traces": json.dumps(report["traces"])} if "traces" in report else {}),
+        **({"particles": json.dumps(report["particles"])} if "particles" in report else {}),
     }
+    if "storedPlan" in report:
+        frame.attrs["plan"] = Attachment.of({name: report.get(name, []) for name in ("storedPlan", "axes", "rows", "searches")})
     return frame
 
 
@@ -152,5 +156,5 @@ def is_text(source: Source) -> bool:
     return isinstance(source, str) and ("\n" in source or "{" in source)
 
 
-def _source(source: Source) -> Dict[str, str]:
+def source_of(source: Source) -> Dict[str, str]:
     return {"text": str(source)} if is_text(source) else {"file": os.fspath(source)}

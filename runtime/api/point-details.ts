@@ -7,6 +7,7 @@ import type { NetworkPicture, NetworkPlot, PointKinds, Traffic, TrafficRun } fro
 import type { BodyPlaces } from './plan.ts';
 import type { ChartPoint, ChartSeries, SeriesChartModel } from './report.ts';
 import type { AxisValue, Metrics } from './run.ts';
+import type { ModelQuestion } from './trained-model.ts';
 import type { TrainingExplanation } from './training-explanation.ts';
 
 export type PointDetails = Timeline | TrainingCharts | SlowReplay | ExplanationDetails | RerunDetails | PointProblem;
@@ -153,6 +154,8 @@ export interface PointQuestion {
   /** If present, the answer is a file in this format instead of data to draw. */
   readonly file?: PointFileFormat;
   readonly replay?: Replay;
+  /** If present, the answer is a `ModelTable`, and progress counts percent. */
+  readonly model?: ModelQuestion;
   /** If true, the answer is `PointTraffic`. */
   readonly wantsTraffic?: boolean;
   /** The name of a declaration with a body. The answer is `BodyValues`, of the first point that has it if this one does not. */

@@ -8,10 +8,12 @@ import { type ByOperation, byOperation, isOperation } from '../api/operations.ts
 import type { Experiment } from '../api/plan.ts';
 import type { BodyValues, PointDetails, PointQuestion, PointTraffic } from '../api/point-details.ts';
 import type { RunSpec, TrainSpec } from '../api/run.ts';
+import type { ModelQuestion, ModelTable } from '../api/trained-model.ts';
 import { groupAt } from '../base/expr/row-at.ts';
 import { bodiesIn } from '../bodies/watch/measures-in.ts';
 import { traceEvents } from '../engines/chrome-trace.ts';
 import { createTimelineRecorder } from '../training/clock/timeline-recorder.ts';
+import { ModelError } from '../training/model/final-model.ts';
 import { pointFile } from './collective/point-file.ts';
 import { pointMessages } from './collective/point-messages.ts';
 import { pointSchedule } from './collective/point-schedule.ts';
@@ -25,6 +27,7 @@ import type { Prepared } from './prepare.ts';
 import { pretrainingTimeline } from './pretrain/pretraining-timeline.ts';
 import { createPointRunner } from './run-point.ts';
 import { stepTimeline } from './step/step-timeline.ts';
+import { modelTable } from './train/model-table.ts';
 import { trainingCharts } from './train/training-charts.ts';
 import { trainingTimelines } from './train/training-timelines.ts';
 import { trainingTrace } from './train/training-trace.ts';
@@ -39,10 +42,11 @@ export class PointError extends Error {}
  */
 export function pointAnswer(
   experiment: Experiment,
-  { axes, file, wantsTraffic, valuesOf, lines, explains, rivalSets, topologyLines }: PointQuestion,
+  { axes, file, model, wantsTraffic, valuesOf, lines, explains, rivalSets, topologyLines }: PointQuestion,
   catalog: Catalog,
   onProgress?: ExplainOptions['onProgress'],
 ): Iterable<string> {
+  if (model) return [`${JSON.stringify(tableAt(experiment, axes, model, catalog))}\n`];
   const spec = specAt(experiment, axes);
   if (valuesOf !== undefined) return [`${JSON.stringify(bodyValues(experiment, axes, valuesOf, catalog))}\n`];
   if (explains) {
@@ -82,6 +86,22 @@ export function pointAnswer(
   const written = found.ok ? pointFile(found.value, file, spec.collective) : found;
   if (!written.ok) throw new PointError(written.failure.message);
   return written.value;
+}
+
+function tableAt(
+  experiment: Experiment,
+  axes: PointQuestion['axes'],
+  question: ModelQuestion,
+  catalog: Catalog,
+): ModelTable {
+  // `--seed` changes the seeds of the rows, but not the plan.
+  const spec = specAt(typeof axes.seed === 'number' ? { ...experiment, seed: axes.seed } : experiment, axes);
+  if (!isOperation('train', spec)) throw new PointError('only a training has weights and predictions');
+  try {
+    return modelTable(catalog, experiment, spec, question);
+  } catch (error) {
+    throw error instanceof ModelError ? new PointError(error.message) : error;
+  }
 }
 
 function trafficOf(spec: RunSpec, catalog: Catalog): Prepared<PointTraffic> {

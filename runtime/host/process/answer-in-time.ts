@@ -21,6 +21,7 @@ export function answerInTime(
   clock: { now(): number },
   onProgress?: (progress: ExplanationProgress) => void,
 ): Iterable<string> {
+  if (question.model) return withProgress(() => pointAnswer(experiment, question, catalog), clock, onProgress);
   if (question.explains || question.replay !== 'ifQuick') return pointAnswer(experiment, question, catalog, onProgress);
   let first: { readonly at: number; readonly share: number } | undefined;
   let slow: SlowReplay | undefined;
@@ -39,6 +40,25 @@ export function answerInTime(
   try {
     const answer = pointAnswer(experiment, question, catalog);
     return slow ? [`${JSON.stringify(slow)}\n`] : answer;
+  } finally {
+    onStepProgress(undefined);
+  }
+}
+
+/** Reports the percentage of the steps that a training has done. */
+function withProgress<T>(
+  train: () => T,
+  clock: { now(): number },
+  onProgress?: (progress: ExplanationProgress) => void,
+): T {
+  onStepProgress({
+    clock,
+    report({ runs: share }) {
+      if (share > 0) onProgress?.({ done: Math.floor(100 * share), total: 100 });
+    },
+  });
+  try {
+    return train();
   } finally {
     onStepProgress(undefined);
   }

@@ -8,7 +8,7 @@ import { answersOf, FORKED } from './answer-stream.ts';
 import type { RunRequest } from './run-request.ts';
 
 /**
- * A point may take as long as this many calls of a plugin. A replay that the user has confirmed has no limit. In an
+ * A point may take as long as this many calls of a plugin. An export and a confirmed replay have no limit. In an
  * explanation, the limit holds for each simulation, and only with plugins.
  */
 const MAX_CALLS = 5;
@@ -30,8 +30,8 @@ export function askPointProcess(
   request: PointRequest,
   { onOutput, onProgress, signal }: PointProcessOptions,
 ): Promise<PointAnswer> {
-  const { replay, explains } = request.question;
-  const hasLimit = explains ? request.plugins.length > 0 : replay !== 'always';
+  const { replay, explains, model } = request.question;
+  const hasLimit = explains ? request.plugins.length > 0 : replay !== 'always' && !model;
   return new Promise((resolve) => {
     if (signal?.aborted) return resolve({ problem: 'It was cancelled.' });
     const child = fork(file, FORKED.args, { stdio: [...FORKED.stdio], execArgv: [] });

@@ -40,6 +40,13 @@ function nameIn(layer: Layer, index: number, inputs?: readonly string[], outputs
   return `${name}[${outputs?.[row] ?? row}, ${input}]`;
 }
 
+/** Classes that are all numbers stay numbers, so that they equal the labels in a data frame. */
+export function classCells(names: DatasetSchema['classes'], nClasses: number): readonly (string | number)[] {
+  if (!names) return Array.from({ length: nClasses }, (_, c) => c);
+  const numbers = names.map((name) => (/^[+-]?(?:0|[1-9]\d{0,14})(?:\.\d+)?$/.test(name) ? Number(name) : Number.NaN));
+  return numbers.every(Number.isFinite) && new Set(numbers).size === names.length ? numbers : names;
+}
+
 /** Repeated names get a number, as in pandas: `a`, `a.1`. */
 export function distinctNames(names: readonly string[]): readonly string[] {
   const taken = new Set<string>();
