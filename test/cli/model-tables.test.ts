@@ -1,0 +1,59 @@
+/** `syncline weights` and `predictions`: which run they repeat, and when they refuse. */
+import assert from 'node:assert/strict';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { itLong } from '../size.ts';
+import { inFolder } from './call-cli.ts';
+
+const ROWS = Array.from({ length: 20 }, (_, i) => `${(i * 7) % 11},${2.5 * ((i * 7) % 11) + 3.25}`);
+const PROBLEM = 'leastSquares(fromCsv("./t.csv", label: "y"), batch: 2, intercept: true)';
+const FILES = {
+  't.csv': ['=size,y', ...ROWS].join('\n'),
+  'a.syncline': `experiment e {\n train ${PROBLEM} with sgd(lr) for 9 steps\n vary lr = [0.1, 0.2]\n repeat 2\n}`,
+  'search.syncline': `experiment e {\n train ${PROBLEM} with sgd(lr) for 9 steps\n search lr = [0.001, 0.3, 0.01]\n minimize loss\n}`,
+  'kept.syncline': 'experiment e {\n train quadratic([1]) with sgd(0.5) for 2 steps\n measure particles\n}',
+};
+
+describe('syncline weights and predictions', () => {
+  itLong('repeat a stored run without its files, and refuse one that differs from its record', () =>
+    inFolder(FILES, async ({ call, path: folder }) => {
+      const run = ['--point', '1', '--seed', '8'];
+      const fresh = await call(['weights', 'a.syncline', ...run]);
+      assert.match(fresh.stdout, /^name,weight,coefficient\n'=size,.*\nintercept,.*\n$/);
+      await call(['run', 'a.syncline', '--seed', '7', '--out', 'out']);
+      for (const name of ['a.syncline', 't.csv']) rmSync(path.join(folder, name));
+      assert.equal((await call(['weights', 'out', ...run])).stdout, fresh.stdout);
+      assert.match((await call(['weights', 'out'])).stderr, /--point 1 {2}lr = 0.2/);
+      assert.match((await call(['weights', 'out', '--point', '0', '--seed', '1'])).stderr, /no finished run/);
+
+      const file = path.join(folder, 'out', 'e.jsonl');
+      writeFileSync(file, readFileSync(file, 'utf8').replace(/"testLoss":[\d.e-]+/g, '"testLoss":123'));
+      const changed = await call(['predictions', file, ...run]);
+      assert.deepEqual([changed.code, changed.stdout], [1, '']);
+      assert.match(changed.stderr, /testLoss = \S+ instead of the recorded 123/);
+    }),
+  );
+
+  itLong('give the best trial of a search', () =>
+    inFolder(FILES, async ({ call }) => {
+      const { stdout, stderr } = await call(['predictions', 'search.syncline']);
+      assert.match(stderr, /lr = 0.3/);
+      assert.match(stdout, /^row,label,prediction\n6,18.25,/);
+    }),
+  );
+
+  it('print nothing after an interrupt', () =>
+    inFolder(FILES, async ({ call }) => {
+      const { code, stdout } = await call(['weights', 'kept.syncline'], { interrupt: AbortSignal.abort() });
+      assert.deepEqual([code, stdout], [130, '']);
+    }));
+});
+
+describe('a report in JSON', () => {
+  it('has the values of `measure particles`, also after it was stored', () =>
+    inFolder(FILES, async ({ call }) => {
+      const { stdout } = await call(['run', 'kept.syncline', '--seed', '3', '--format', 'json', '--out', 'out']);
+      assert.deepEqual(JSON.parse(stdout).particles, [{ axes: { seed: 3 }, rows: [[0.25]] }]);
+      assert.equal((await call(['report', 'out/e.json', '--format', 'json'])).stdout, stdout);
+    }));
+});
