@@ -164,7 +164,7 @@ the data. A sampler gives one row per particle.
 ${REPEATED_RUN}
 
 Examples:
-  $ syncline weights examples/own-data.syncline --point 0 > weights.csv`;
+  $ syncline weights templates/bgmd.syncline --point 1 > weights.csv`;
 
 const PREDICTIONS = `
 Each test sample has its row in the data file, its label and the prediction; classes also have probabilities.
@@ -172,7 +172,7 @@ Each test sample has its row in the data file, its label and the prediction; cla
 ${REPEATED_RUN}
 
 Examples:
-  $ syncline predictions examples/own-data.syncline --point 0 > predictions.csv`;
+  $ syncline predictions templates/bgmd.syncline --point 1 > predictions.csv`;
 
 const SCHEDULE = `
 Steps, ranks and chunks are numbered from 0. A transfer reduces or copies one or more chunks. The schedule is

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { orList } from '../../language/semantics/issues.ts';
 import { PLUGIN_TEMPLATES } from '../../runtime/host/plugins/starting-point.ts';
 import templates from '../../templates/list.json' with { type: 'json' };
 import { buildDeclarations } from '../bundles.ts';
@@ -79,10 +80,7 @@ describe('syncline new experiment', () => {
       for (const [args, message] of [
         [['own-network', 'old.syncline'], '`old.syncline` already exists'],
         [['own-network', 'none/new'], 'there is no folder `none`'],
-        [
-          ['topology', 'x'],
-          'expected `compare-allreduces`, `tune-optimizer`, `train-on-network`, `own-network`, `benchmark-log`, `plan-training`, `search-settings` or `own-method`, found `topology`',
-        ],
+        [['topology', 'x'], `expected ${orList(templates.map(({ name }) => name))}, found \`topology\``],
       ] as const) {
         const { code, stderr } = await call(['new', 'experiment', ...args]);
         assert.deepEqual([code, stderr], [2, `error: ${message}\n`]);

@@ -59,6 +59,10 @@ experiment overlapped {
     const download = own.waitForEvent('download');
     await panel.getByRole('button', { name: 'Save for Perfetto' }).click();
     assert.match(readFileSync(await (await download).path(), 'utf8'), /"statement":"previous = average\(g\)","line":6/);
+    await panel.getByRole('button', { name: 'Save model' }).click();
+    const weights = own.waitForEvent('download');
+    await own.getByRole('button', { name: /^Weights/ }).click();
+    assert.match(readFileSync(await (await weights).path(), 'utf8'), /^name,weight\r\nx\[0\],0\.0\d+\r\nx\[1\],/);
     await own.context().close();
   });
 
