@@ -19,7 +19,7 @@ import { EXECUTION_RULES } from '../../runtime/collectives/schedule/execution-ru
 import { lostPaths } from '../../runtime/collectives/schedule/lost-paths.ts';
 import { traceEvents } from '../../runtime/engines/chrome-trace.ts';
 import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
-import { fabricOf, hasLayers, switchNames } from '../../runtime/networks/routing/fabric-of.ts';
+import { fabricOf, hasLayers, rankNames, switchNames } from '../../runtime/networks/routing/fabric-of.ts';
 import { byLinksOf } from '../../runtime/operations/collective/network-forms.ts';
 import { pointFile } from '../../runtime/operations/collective/point-file.ts';
 import { pointMessages } from '../../runtime/operations/collective/point-messages.ts';
@@ -66,6 +66,7 @@ export async function schedule(
   const title = `${spec.algorithm.label} on ${spec.topology.label}`;
   const { stdout } = environment;
   const topology = readyOf(prepareKind(environment.catalog, 'topology', spec.topology));
+  const names = rankNames(topology);
   if (format !== 'text' && format !== 'json' && format !== 'csv') {
     if (chunk !== undefined) throw new UsageError(`\`--format ${format}\` writes all chunks; remove \`--chunk\``);
     // Link faults, placements and routings only act in a run.
@@ -81,6 +82,7 @@ export async function schedule(
           network,
           schedule: built,
           switchNames: switchNames(topology),
+          rankNames: names,
           size: spec.size * (built.bufferFactor ?? 1),
         },
         format,
@@ -95,14 +97,16 @@ export async function schedule(
   if (format === 'json') {
     const { nRanks, nSwitches = 0, nChunks, nSteps, stepsPerPhase, lockstep = false } = built;
     const about = { title, nRanks, nSwitches, nChunks, nSteps, stepsPerPhase, lockstep, rules: EXECUTION_RULES };
-    await writeAll(stepsAsJson(about, steps), stdout);
+    await writeAll(stepsAsJson({ ...about, rankNames: names }, steps), stdout);
   } else if (format === 'csv') {
-    await writeAll(stepsAsCsv(steps), stdout);
+    await writeAll(stepsAsCsv(steps, names), stdout);
   } else {
     stdout.write(`${plainText(title)}: ${summary(network, built)}\n`);
-    if (show !== 'trees') await writeAll(['\n', ...steps.map(formatStep)], stdout);
+    if (names) stdout.write('Each rank is followed by its name in the file.\n');
+    if (show !== 'trees')
+      await writeAll(['\n', ...steps.map((transfers, step) => formatStep(transfers, step, names))], stdout);
     if (show !== 'steps' && !spec.collective)
-      stdout.write(`\n${drawTrees(steps, built, chunk, switchNames(topology))}`);
+      stdout.write(`\n${drawTrees(steps, built, chunk, switchNames(topology), names)}`);
   }
   return 0;
 }

@@ -3,6 +3,7 @@
 import { count } from '../../driver/count.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
 import { formatRanges } from './format-ranges.ts';
+import { rankLabel } from './format-steps.ts';
 import type { ShownTransfer } from './schedule-steps.ts';
 
 /** Per rank, the parent: the receiver when reducing, or the sender when distributing; -1 for the root. */
@@ -19,7 +20,11 @@ export function drawTrees(
   schedule: Schedule,
   only?: number,
   switchNames: readonly string[] = [],
+  rankNames?: readonly string[],
 ): string {
+  const { nRanks } = schedule;
+  const labelOf = (vertex: number): string =>
+    vertex < nRanks ? rankLabel(vertex, rankNames) : (switchNames[vertex - nRanks] ?? `switch ${vertex - nRanks}`);
   const trees = treesOf(steps, schedule);
   const groups = new Map<string, { readonly tree: ChunkTrees | undefined; readonly chunks: number[] }>();
   trees.forEach((tree, chunk) => {
@@ -29,23 +34,21 @@ export function drawTrees(
     if (group) group.chunks.push(chunk);
     else groups.set(key, { tree, chunks: [chunk] });
   });
-  return Array.from(groups.values(), ({ tree, chunks }) => drawGroup(tree, chunks, schedule.nRanks, switchNames)).join(
-    '\n',
-  );
+  return Array.from(groups.values(), ({ tree, chunks }) => drawGroup(tree, chunks, nRanks, labelOf)).join('\n');
 }
 
 function drawGroup(
   tree: ChunkTrees | undefined,
   chunks: readonly number[],
   nRanks: number,
-  switchNames: readonly string[],
+  labelOf: (vertex: number) => string,
 ): string {
   const head =
     chunks.length === 1 ? `chunk ${chunks[0]}` : `${count(chunks.length, 'chunk')}: ${formatRanges(chunks, ', ')}`;
   if (!tree) return `${head}\n  no trees: ranks reduce data from several ranks and forward the result more than once\n`;
   const { up, down } = tree;
-  if (up.join() === down.join()) return `${head}, up and down\n${draw(up, nRanks, switchNames)}`;
-  return `${head}, up\n${draw(up, nRanks, switchNames)}${head}, down\n${draw(down, nRanks, switchNames)}`;
+  if (up.join() === down.join()) return `${head}, up and down\n${draw(up, nRanks, labelOf)}`;
+  return `${head}, up\n${draw(up, nRanks, labelOf)}${head}, down\n${draw(down, nRanks, labelOf)}`;
 }
 
 /** `undefined` for a chunk that is not reduced along one tree and distributed along another. */
@@ -77,14 +80,14 @@ function rootsOf(parents: Parents, nRanks: number): readonly number[] {
   return Array.from(parents.keys()).filter((v) => parents[v] < 0 && (v < nRanks || isParent.has(v)));
 }
 
-function draw(parents: Parents, nRanks: number, switchNames: readonly string[]): string {
+function draw(parents: Parents, nRanks: number, labelOf: (vertex: number) => string): string {
   const children: number[][] = Array.from(parents, () => []);
   parents.forEach((parent, rank) => {
     if (parent >= 0) children[parent].push(rank);
   });
   const lines: string[] = [];
   const visit = (rank: number, own: string, below: string): void => {
-    lines.push(`${own}${rank < nRanks ? rank : (switchNames[rank - nRanks] ?? `switch ${rank - nRanks}`)}`);
+    lines.push(`${own}${labelOf(rank)}`);
     children[rank].forEach((child, i) => {
       const isLast = i === children[rank].length - 1;
       visit(child, `${below}${isLast ? '└─ ' : '├─ '}`, `${below}${isLast ? '   ' : '│  '}`);

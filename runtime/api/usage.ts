@@ -69,6 +69,11 @@ export interface UnusedArguments {
   readonly code?: string;
 }
 
+/** A warning that applies only if a call writes none of these parameters. */
+export interface OmittedArguments extends Pick<Finding, 'code' | 'message' | 'hint' | 'addArgument'> {
+  readonly names: readonly string[];
+}
+
 /** For `unused` of a descriptor: these parameters if the condition holds, and none otherwise. */
 export const unusedIf = (
   condition: boolean | undefined,

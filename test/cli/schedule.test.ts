@@ -18,6 +18,21 @@ describe('syncline schedule', () => {
       assert.match(stdout, /^best on .*\n\nstep 0\n {2}copy/);
     }));
 
+  it('gives the names of an imported graph beside the ranks, also if they are numbers', () =>
+    inFolder({ 'path.dot': 'graph { 2 -- 0; 0 -- "Oslo, N"; "Oslo, N" -- 1 }' }, async ({ call }) => {
+      const graph = 'fromFile("./path.dot", bandwidth: 1 GB/s)';
+      const written = async (format: string) =>
+        (await call(['schedule', 'multitree', ...on(graph), '--format', format])).stdout;
+      assert.deepEqual(JSON.parse(await written('json')).rankNames, ['2', '0', 'Oslo, N', '1']);
+      const [header, ...rows] = (await written('csv')).trim().split('\n');
+      assert.equal(header, 'step,op,chunk,count,src,dst,srcName,dstName');
+      for (const row of rows) assert.match(row, /,(0,1,2,0|1,0,0,2|[01],"Oslo, N"|"Oslo, N",[01])$/);
+      const text = await written('text');
+      assert.match(text, /2 \(Oslo, N\) > 3 \(1\)/);
+      assert.match(text, /└─ 0 \(2\)/);
+      assert.match(await written('svg'), />Oslo, N</);
+    }));
+
   it('shows steps and trees', () =>
     inFolder({}, async ({ call }) => {
       const { code, stdout } = await call(['schedule', 'ring', ...on('ring(3, bandwidth: 16 GB/s)'), '--chunk', '0']);

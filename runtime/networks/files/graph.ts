@@ -7,6 +7,8 @@ export interface Graph {
   readonly links: readonly GraphLink[];
   /** The name of each vertex, where the file has one. */
   readonly names?: readonly (string | undefined)[];
+  /** What the file calls each rank. Unlike `names`, these can be numbers. */
+  readonly rankNames?: readonly string[];
   /** Number of consecutive ranks per node, if the file defines nodes. */
   readonly ranksPerNode?: number;
   /** The graph with all switches and cables of the file, if some were merged. */

@@ -23,13 +23,13 @@ const WITH_COMMENT: Readonly<Record<keyof typeof PROGRAMS, (text: string, commen
 };
 
 export function pointFile(
-  { title, algorithm, network, schedule, size, switchNames }: PointSchedule,
+  { title, algorithm, network, schedule, size, switchNames, rankNames }: PointSchedule,
   format: PointFileFormat,
   collective?: AllReduceSpec['collective'],
 ): Prepared<Iterable<string>> {
   if (format === 'trace') return { ok: true, value: chromeTrace(network, schedule, size, title, switchNames) };
   if (format === 'svg') {
-    const drawn = scheduleSvg(network, schedule, title, switchNames);
+    const drawn = scheduleSvg(network, schedule, title, switchNames, rankNames);
     const message = `expected at most ${MOST_RANKS} ranks and a few thousand messages for an animation`;
     return drawn === undefined ? failed({ code: 'run/file', message }) : { ok: true, value: [`${drawn}\n`] };
   }

@@ -11,7 +11,7 @@ import { withDelegate } from '../../bodies/with-delegate.ts';
 import { checkScheduleSize } from '../../collectives/schedule/size-limit.ts';
 import { arranged, withBandwidths } from '../../networks/arrange/arrange.ts';
 import { inNumbersOfFile } from '../../networks/arrange/renumber-schedule.ts';
-import { switchNames } from '../../networks/routing/fabric-of.ts';
+import { rankNames, switchNames } from '../../networks/routing/fabric-of.ts';
 import { failed } from '../point-result.ts';
 import { bytesOfChunks, type Prepared, prepareKind, prepareSchedule } from '../prepare.ts';
 import { chooseLanes } from './choose-lanes.ts';
@@ -29,6 +29,7 @@ export interface PointSchedule {
   readonly schedule: Schedule;
   /** B, all chunks together. */
   readonly size: number;
+  readonly rankNames?: readonly string[];
   readonly switchNames?: readonly string[];
 }
 
@@ -61,6 +62,7 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
     ok: true,
     value: {
       algorithm: name,
+      rankNames: kind.ok ? rankNames(kind.value) : undefined,
       switchNames: kind.ok ? switchNames(kind.value) : undefined,
       title: `${name} on ${topology.label}`,
       network: job.vertices ? written.value : (protocol?.on(actual) ?? actual),

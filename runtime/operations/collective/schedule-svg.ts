@@ -52,6 +52,7 @@ export function scheduleSvg(
   schedule: Schedule,
   title: string,
   switchNames: readonly string[] = [],
+  rankNames?: readonly string[],
 ): string | undefined {
   const { nRanks, nSteps, stepsPerPhase } = schedule;
   if (nRanks > MOST_RANKS) return undefined;
@@ -146,7 +147,9 @@ export function scheduleSvg(
       shares.map((_, step) => (step === 0 ? 0 : step - 1 + MOVING)),
     );
     const style = { cx: x, cy: y, r: radius, stroke: COLOURS.text };
+    const above = { x, y: y - radius - 4, 'text-anchor': 'middle', 'font-size': 11 };
     return (
+      (rankNames ? tag('text', above, escapeMarkup(rankNames[vertex])) : '') +
       tag('circle', { ...style, fill: '#fff' }) +
       tag('circle', { ...style, fill: COLOURS.done, 'fill-opacity': 0 }, filled) +
       tag(

@@ -1,6 +1,6 @@
 /** The constants of a problem that each regime needs, and the resulting parameters. */
 import type { Finding } from '../../../api/issue.ts';
-import type { ProblemFacts } from '../../../api/problem.ts';
+import type { Problem, ProblemFacts } from '../../../api/problem.ts';
 import { formatRounded } from '../../../base/index.ts';
 
 export type Regime = 'convex' | 'stronglyConvex' | 'multiplicativeNoise';
@@ -39,6 +39,14 @@ export function constantsOf(facts: ProblemFacts, settings: Settings): Constants 
   };
 }
 
+/** Whether the smoothness is only known once the problem is built. */
+const isComputedLater = (facts: ProblemFacts, { regime, smoothness }: Settings): boolean =>
+  regime !== 'multiplicativeNoise' && !smoothness && facts.smoothness === undefined;
+
+/** The facts with the smoothness that the built problem computes, if the run needs it. */
+export const factsInRun = (facts: ProblemFacts, problem: Problem, settings: Settings): ProblemFacts =>
+  isComputedLater(facts, settings) ? { ...facts, smoothness: problem.smoothness?.() } : facts;
+
 /** `null` if a constant is missing. */
 export function gainsOf({ smoothness: L, strongConvexity: mu, condition: k }: Constants, regime: Regime): Gains | null {
   if (L === undefined) return null;
@@ -58,17 +66,19 @@ const NEEDS: Readonly<Record<Regime, readonly (keyof Constants)[]>> = {
 export function checkConstants(facts: ProblemFacts, settings: Settings): readonly Finding[] {
   const { regime } = settings;
   const constants = constantsOf(facts, settings);
-  const missing = NEEDS[regime].find((name) => constants[name] === undefined);
+  const isPending = facts.computesSmoothness && isComputedLater(facts, settings);
+  const missing = NEEDS[regime].find((name) => constants[name] === undefined && !(isPending && name === 'smoothness'));
   if (missing !== undefined) {
     const message = `the regime \`${regime}\` needs a \`${missing}\`, which is not known for this problem`;
-    const hint = `give \`${missing}\`${missing === 'smoothness' ? '' : ', or use a regime that does not need it'}`;
+    const other = regime === 'stronglyConvex' ? '`regime: convex`, which' : 'a regime that';
+    const hint = `give \`${missing}\`${missing === 'smoothness' ? '' : `, or use ${other} does not need it`}`;
     return [{ code: 'optimizer/constants', message, hint, param: missing }];
   }
   const { smoothness = 0, strongConvexity = 0 } = constants;
   const warns = { code: 'optimizer/unstable', severity: 'warning' } as const;
   // Limit of the step size: by the smoothness of single samples if gradients use them, otherwise by that of the loss.
   const least = Math.max(facts.smoothness ?? 0, facts.sampling?.smoothness ?? 0);
-  if (smoothness < least) {
+  if (!isPending && smoothness < least) {
     const isSampled = (facts.sampling?.smoothness ?? 0) > (facts.smoothness ?? 0);
     const what = isSampled ? 'stochastic gradients on this problem require' : 'this problem has';
     const message = `${what} a smoothness of ${formatRounded(least)}, found ${formatRounded(smoothness)}: the run can diverge`;

@@ -189,7 +189,7 @@ describe('a training run', () => {
   it('needs constants that neither the problem nor the network provides', () =>
     expectIssues(`
       topology large = ring(1000, bandwidth: 1 GB/s)
-      experiment a { train softmaxRegression(iris) with continuizedNesterov for 10 steps }
+      experiment a { train twoLayerNetwork(digits) with continuizedNesterov for 10 steps }
                                                         ^^^^^^^^^^^^^^^^^^^ optimizer/constants needs a \`smoothness\`
       experiment b { train consensus with continuizedGossip on large for 10 steps }
                                           ^^^^^^^^^^^^^^^^^ optimizer/constants up to 512 workers, found 1000

@@ -9,6 +9,7 @@ import {
 } from '../../../../runtime/plugins/optimizers/continuized-nesterov/mixing-between-jumps.ts';
 import { itLong } from '../../../size.ts';
 import { foundIn, kindNamed, meanOver, type Named, partsOf, trained } from '../trained.ts';
+import { withTables } from '../with-tables.ts';
 
 const KAPPA = 200;
 const NARROW: Named = ['quadratic', { dimension: 20, condition: KAPPA }];
@@ -131,8 +132,27 @@ describe('continuizedNesterov', () => {
     }
   });
 
+  it('uses the smoothness that a linear model or a written loss computes', async () => {
+    const { reportOf } = withTables({ table: 'x,y\n3,a\n-3,b\n3,b\n-3,b' });
+    const logistic = 'logisticRegression(fromCsv("./table", standardized: false, judged: 0), regularization: 0.25)';
+    // 3^2 / 4 + 0.25, and the curvature of the written loss.
+    for (const problem of [logistic, 'written']) {
+      const { rows } = await reportOf(`
+        problem written {
+          state p = [1, 1]
+          loss = 1.25 * p[0] ^ 2 + p[1] ^ 2
+        }
+        experiment e {
+          train ${problem} with continuizedNesterov(smoothness: given, strongConvexity: 0.1) for 3 steps
+          vary given = [0, 2.5]
+        }`);
+      assert(Math.abs(Number(rows[0].rate) - 0.2) < 1e-6, problem);
+      assert(Math.abs(Number(rows[0].loss) - Number(rows[1].loss)) < 1e-6, problem);
+    }
+  });
+
   it('uses the given constants, and asks for those that the problem does not know', () => {
-    const unknown: Named = ['softmaxRegression', { data: kindNamed('dataset', ['iris']) }];
+    const unknown: Named = ['twoLayerNetwork', { data: kindNamed('dataset', ['iris']) }];
     assert.deepEqual(foundIn(runs({ strongConvexity: 0.1 }, unknown)).slice(0, 1), ['optimizer/constants smoothness']);
     assert.deepEqual(foundIn(runs({ regime: 'multiplicativeNoise' })), ['optimizer/constants smoothness']);
     assert.deepEqual(foundIn(runs({ smoothness: 1, strongConvexity: MU })), []);
