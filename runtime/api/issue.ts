@@ -69,6 +69,8 @@ export interface Finding {
   readonly stepRatio?: number;
   /** Name of the parameter that causes the problem. */
   readonly param?: string;
+  /** The arguments below are for the call that reads the file of the data set in `param`. That call is marked. */
+  readonly isOfDataSource?: boolean;
   /** An argument that solves the problem, such as `fold: true`. The editor offers to add it. */
   readonly addArgument?: { readonly name: string; readonly text: string };
   /** An alternative to `addArgument`, which becomes the second fix. */

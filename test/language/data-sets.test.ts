@@ -29,6 +29,13 @@ describe('the data of a training', () => {
                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning problem/intercept
     `));
 
+  it('get a warning at their declaration if a guessed label removes a feature', () =>
+    expectIssues(`
+      let table = fromCsv("./rents.csv", omit: ["Id"])
+                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning problem/guessed-label
+      problem p = principalComponent(kernelFeatures(table))
+    `));
+
   it('can lack labels, unless the problem needs them', () =>
     expectIssues(`
       let points = fromCsv("./xyz.csv", labels: none)
@@ -44,8 +51,8 @@ describe('the data of a training', () => {
 
   it('are not called a measurement where a problem takes no data', () =>
     expectIssues(`
-      problem a = streamingPca(fromCsv("./xyz.csv", label: "z"))
-                               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ type/mismatch found a dataset
+      problem a = quadratic(fromCsv("./xyz.csv", label: "z"))
+                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ type/mismatch found a dataset
     `));
 
   it('have their labels in the column with a usual name', () => {

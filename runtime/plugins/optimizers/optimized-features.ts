@@ -24,6 +24,8 @@ exponentially.
 \`max lev(v) / p(v)\` (\`largestLeverage\`). With fewer features than d, the method can be worse: for functions of the most common
 frequencies, plain sampling is then better.
 
+**Tables** have no grid; use \`kernelFeatures(data, sampling: optimized)\`. There, optimized features won none of 15 settings on real tables.
+
 **No quantum speed-up** is simulated. The paper draws from this distribution on a quantum computer; here it is computed by dense linear
 algebra on a grid of N points. Isogai, Murao and Yamasaki (arXiv 2609.10729) report a classical sampler whose cost is polynomial in the
 number of coordinates and log(side).

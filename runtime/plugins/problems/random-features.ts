@@ -109,6 +109,7 @@ samples still have the density q.
       suggestions: ['0', '1000'],
     },
   },
+  adviceForData: { hint: 'for a data set, train a model such as `softmaxRegression(kernelFeatures(data))`' },
   examples: [
     'randomFeatures(16, period: 8, gamma: 0.2, batch: 0)',
     'randomFeatures(16, task: regression, target: sine, gamma: 0.2, noise: 0.1, batch: 4)',

@@ -11,7 +11,7 @@ export const streamingPca = defineProblem({
   summary: "Top eigenvector of a covariance from a stream of samples, by Oja's rule.",
   doc: `Samples X have mean 0 and covariance Sigma with eigenvalues \`lambda1 > lambda2 >= ... >= lambdad > 0\`. At an iterate v, the negative
 gradient is \`(I - v v^T) X X^T v\`. The iterate is not normalised; this rule keeps it near the unit sphere. The coordinate axes are the
-eigenvectors, so the solution is \`+-e1\`.
+eigenvectors, so the solution is \`+-e1\`. For the rows of a table, use \`principalComponent\`.
 
 **Differential equation** \`dV/dt = Sigma V - (V^T Sigma V) V\`, followed for small steps in the time \`t = k lr / (1 - momentum)\`; on the
 unit sphere \`V(t)\` is \`exp(Sigma t) v0\`, normalised. \`odeError\` is the distance to it. Each eigenvector except the first is a saddle,
@@ -76,6 +76,7 @@ error within 8 % of the formula at h = 0.001 and the same for momentum 0, 0.5 an
       suggestions: ['0.01', '0.1'],
     },
   },
+  adviceForData: { hint: 'for a data set, use `principalComponent`', replacement: 'principalComponent' },
   examples: [
     'streamingPca(4, 3, 2, 1)',
     'streamingPca(4, 3, 2, 1, law: twoValued, start: eigenvector, eigenvector: 2)',

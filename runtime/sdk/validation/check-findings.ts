@@ -39,3 +39,14 @@ export function checkUnusedArguments(result: unknown): void {
   if (!issues) return;
   throw new PluginFault(`expected ${describeIssue(issues[0], 'a list of `{ names, reason, hint }`')}`);
 }
+
+export function checkOmittedArguments(result: unknown): void {
+  if (result === undefined) return;
+  checkFindings([result]);
+  checkTexts((result as { readonly names?: unknown }).names);
+}
+
+export function checkTexts(result: unknown): void {
+  const { issues } = v.safeParse(v.array(text), result);
+  if (issues) throw new PluginFault(`expected ${describeIssue(issues[0], 'a list of texts')}`);
+}

@@ -7,7 +7,7 @@ import type { Barrier } from '../../api/barrier.ts';
 import type { Category } from '../../api/descriptor.ts';
 import type { EngineRun } from '../../api/engine.ts';
 import { checkSuspicion } from './check-cause.ts';
-import { checkFindings, checkUnusedArguments } from './check-findings.ts';
+import { checkFindings, checkOmittedArguments, checkTexts, checkUnusedArguments } from './check-findings.ts';
 import { checkNetwork, checkShape } from './check-network.ts';
 import { checkDivision, checkGpu, checkModel } from './check-pretraining.ts';
 import { checkBehavior, checkCondition, checkFlags, checkSettings } from './check-program.ts';
@@ -24,6 +24,9 @@ const USUAL: Readonly<Record<string, Rule>> = {
   requires: checkFindings,
   unused: checkUnusedArguments,
   checkLength: checkFindings,
+  checkOmitted: checkOmittedArguments,
+  describeData: (result) => checkTexts([result]),
+  rankNames: (result) => checkTexts(result ?? []),
   innerUsage: checkBuilt,
   facts: (result) => checkFigures(result),
   bounds: checkBounds,

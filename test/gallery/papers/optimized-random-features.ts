@@ -46,6 +46,7 @@ export const optimizedRandomFeatures: Paper = {
     ];
   },
   limits: [
+    'On real tables, optimized features won none of 15 settings against plain ones, and Nystroem features were usually better than both. The reference of `kernelFeatures` lists the settings.',
     'The test of the decay asks for a tenth of the error after three times the steps. A high power law would pass it too.',
     'On a step function, few optimized features are worse than plain ones (`caution`). Leverage scores reduce the kernel error by only 1 to 14 %, and can increase it with fewer features than degrees of freedom.',
     'Only the number of features is measured; the operations follow from it, and exclude sampling. Feature counts are powers of two. On this small grid, most plain features are duplicates; merging them removes the saving.',

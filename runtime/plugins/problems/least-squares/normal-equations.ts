@@ -2,7 +2,7 @@
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 import type { Dataset } from '../../../api/oracles.ts';
 import type { SamplingFacts } from '../../../api/problem.ts';
-import { cacheBySamples } from './cache-by-samples.ts';
+import { cacheBySamples } from '../shared/cache-by-samples.ts';
 
 /**
  * Maximum number of features for which the equations are solved, because the editor needs the result while the user

@@ -1,6 +1,7 @@
 /** The warning for a call whose defaults switch its method off. */
 import assert from 'node:assert/strict';
 import { withTables } from '../../../runtime/plugins/with-tables.ts';
+import { expectIssues } from '../../marks.ts';
 
 const { issuesOf } = withTables({});
 
@@ -8,8 +9,16 @@ const issuesWith = (method: string, { before = '', after = '', data = 'iris' } =
   issuesOf(`${before}\nexperiment e {\n  train twoLayerNetwork(${data}) with ${method} for 3 steps\n${after}\n}`);
 
 describe('`labelNoise` without `sigma` and `flip`', () => {
+  it('is marked', () =>
+    expectIssues(`
+      experiment e { train uvToy with labelNoise(0.01) for 3 steps }
+                                      ^^^^^^^^^^^^^^^^ warning optimizer/no-noise
+    `));
+
   it('gets the advice for the labels of its problem', async () => {
     assert.match((await issuesWith('labelNoise(0.1)'))[0].hint ?? '', /^add `flip: /);
+    const [deep] = await issuesOf('experiment e { train deepNetwork(4, data: iris) with labelNoise(0.1) for 3 steps }');
+    assert.match(deep.hint ?? '', /^add `flip: /);
     assert.match((await issuesWith('labelNoise(0.1)', { data: 'gaussianRegression' }))[0].hint ?? '', /^add `sigma: /);
   });
 

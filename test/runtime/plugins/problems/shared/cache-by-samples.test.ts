@@ -1,6 +1,6 @@
 /** Results are shared by datasets with equal values, and by no others. */
 import assert from 'node:assert/strict';
-import { cacheBySamples } from '../../../../../runtime/plugins/problems/least-squares/cache-by-samples.ts';
+import { cacheBySamples } from '../../../../../runtime/plugins/problems/shared/cache-by-samples.ts';
 
 describe('cacheBySamples', () => {
   it('computes again only if a feature or a label differs, also in a reused array', () => {
