@@ -1,3 +1,5 @@
+/** Checks the arguments of a call, and loads its source. */
+
 import { type Environment, UsageError } from '../driver/environment.ts';
 import { type LoadedFile, loadFile } from '../driver/load-file.ts';
 import { withPlugins } from '../driver/with-plugins.ts';

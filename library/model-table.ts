@@ -1,3 +1,5 @@
+/** Gets a table of one training run, from a source or from a report. */
+
 import { type Environment, UsageError } from '../driver/environment.ts';
 import { formatIssues, issuesAsJson } from '../driver/format-issues.ts';
 import {

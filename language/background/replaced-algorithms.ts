@@ -12,7 +12,7 @@ import type { Experiment } from '../../runtime/api/plan.ts';
 import { partOf } from '../../runtime/collectives/schedule/collective-schedule.ts';
 import { unfitConcatenation } from '../../runtime/collectives/schedule/concatenated.ts';
 import { participantsOf } from '../../runtime/collectives/schedule/participants.ts';
-import { placedNetwork } from '../../runtime/networks/arrange/placed-network.ts';
+import { placedNetwork } from '../../runtime/networks/jobs/placed-network.ts';
 import { nTakingPart, sentBy } from '../../runtime/training/clock/sent-by.ts';
 import { workersOf } from '../../runtime/training/methods/check-fit.ts';
 import * as ast from '../generated/ast.ts';

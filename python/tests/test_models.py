@@ -7,7 +7,6 @@ from pathlib import Path
 
 import numpy as np
 import pandas as pd
-
 import syncline
 
 FIT = """experiment fit {
@@ -19,7 +18,7 @@ FIT = """experiment fit {
 
 class Models(unittest.TestCase):
     @classmethod
-    def setUpClass(cls):
+    def setUpClass(cls) -> None:
         cls.table = pd.DataFrame(np.random.default_rng(0).normal([50, -3, 7], [9, 0.1, 2], (40, 3)), columns=["a", "b", "y"])
         with tempfile.TemporaryDirectory() as folder:
             cls.table.to_csv(Path(folder, "t.csv"), index=False)
@@ -27,7 +26,7 @@ class Models(unittest.TestCase):
             cls.runs = syncline.run(Path(folder, "fit.syncline"), seed=5)
             cls.of_file = syncline.weights(Path(folder, "fit.syncline"), lr=0.5)
 
-    def test_equal_least_squares_after_the_files_are_gone(self):
+    def test_equal_least_squares_after_the_files_are_gone(self) -> None:
         weights = syncline.weights(self.runs.nsmallest(1, "loss"))
         predictions = syncline.predictions(pickle.loads(pickle.dumps(self.runs)), point=1)
         table = self.table.assign(intercept=1)
@@ -39,13 +38,13 @@ class Models(unittest.TestCase):
         pd.testing.assert_frame_equal(weights, self.of_file)
         self.assertEqual(weights.attrs["axes"], {"lr": 0.5, "seed": 5})
 
-    def test_take_a_single_row(self):
+    def test_take_a_single_row(self) -> None:
         np.testing.assert_allclose(syncline.standardization(self.runs.iloc[1]).scale, self.table[["a", "b"]].std(ddof=0))
 
-    def test_ask_for_one_point(self):
+    def test_ask_for_one_point(self) -> None:
         with self.assertRaisesRegex(syncline.SynclineError, "point 1  lr = 0.5"):
             syncline.weights(self.runs)
 
-    def test_have_the_measured_particles(self):
+    def test_have_the_measured_particles(self) -> None:
         particles = syncline.particles(self.runs[self.runs.lr == 0.5])
         self.assertEqual(particles[["x[0]", "x[1]", "x[2]"]].values.tolist(), [self.of_file.weight.tolist()])

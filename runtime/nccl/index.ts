@@ -1,6 +1,7 @@
 /** `syncline/plugin/nccl`: the logs and constants of NCCL. */
 
 export { MOST_RANKS_SEARCHED } from '../collectives/packing/pack-rings.ts';
+export { linkPlaces } from '../networks/jobs/link-places.ts';
 export { benchmarkCommand, debugCommand } from './advice/commands.ts';
 export { accessControlAdvice, cardsCommand, passingAdvice, vendorTools } from './advice/tools.ts';
 export { collapseIn, dipIn, setbacksIn } from './diagnosis/shapes.ts';
@@ -21,7 +22,6 @@ export {
   ncclSettings,
   unusedTransport,
 } from './model/library-params.ts';
-export { linkPlaces } from './model/link-places.ts';
 export { machineOfNetwork } from './model/machine-of-network.ts';
 export { type NcclProtocol, RING_STEPS, TREE_STEPS } from './model/nccl-latencies.ts';
 export { ncclProtocol, timeWithNcclCosts } from './model/schedule-time.ts';

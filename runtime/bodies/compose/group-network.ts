@@ -1,8 +1,8 @@
 /** The network that a called algorithm sees: its ranks are numbered from 0, and the vertices between them are switches. */
 import type { Grid, Groups, Network, NetworkShape } from '../../api/network.ts';
 import { describeLinks } from '../../networks/arrange/arrange.ts';
-import { shapeOfAnyRanks } from '../../networks/arrange/placed-network.ts';
 import { buildNetwork } from '../../networks/build/network-builder.ts';
+import { shapeOfAnyRanks } from '../../networks/jobs/placed-network.ts';
 import { relayVertices } from './relay-vertices.ts';
 
 export interface GroupNetwork {

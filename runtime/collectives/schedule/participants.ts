@@ -4,7 +4,7 @@ import type { AlgorithmDescriptor, BoundKind, PlainValue } from '../../api/descr
 import type { Finding } from '../../api/issue.ts';
 import { isErrorFinding } from '../../api/issue.ts';
 import type { NetworkShape } from '../../api/network.ts';
-import { shapeOfAnyRanks } from '../../networks/arrange/placed-network.ts';
+import { shapeOfAnyRanks } from '../../networks/jobs/placed-network.ts';
 
 export interface Participants {
   /** The ranks of the whole network that are servers of the algorithm. They take part in every round. */

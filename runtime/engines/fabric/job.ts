@@ -1,23 +1,11 @@
 /** A schedule as one of the jobs on a fabric: its transfers, grouped into connections that each keep their route. */
 import type { RunnableSchedule } from '../../api/engine.ts';
-import type { Network } from '../../api/network.ts';
 import type { Dependencies, TransferSink, Transfers, WrittenSchedule } from '../../api/schedule.ts';
 import { lockstepWaits } from '../../collectives/schedule/lockstep-waits.ts';
 import { inverse } from '../../networks/arrange/arrange.ts';
+import type { Placement } from '../../networks/jobs/job-router.ts';
 import { addStep } from '../../networks/routing/balance-planes.ts';
 import { MAX_TRIAL_TRANSFERS } from '../flow/path-trial.ts';
-
-/** The network of a schedule, and the numbers that its vertices and links have in the fabric, if these differ. */
-export interface Placement {
-  readonly network: Network;
-  readonly vertices?: Int32Array;
-  /** Ends with the links of the fabric that `network` does not have, which the job must not use. */
-  readonly links?: Int32Array;
-  /** Whether messages without a routing take the paths of `network`, whose ties can break differently from the fabric's. */
-  readonly keepsPaths?: boolean;
-  /** Whether they take its choice among parallel links, because other messages were spread over the remaining ones. */
-  readonly keepsLanes?: boolean;
-}
 
 /** With the vertices and links of the fabric. */
 export interface Connection {

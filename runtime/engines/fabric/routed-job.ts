@@ -6,12 +6,13 @@ import type { Schedule, TransferSink } from '../../api/schedule.ts';
 import { checkFlowCount } from '../../collectives/schedule/fabric-limits.ts';
 import { TooLargeError } from '../../collectives/schedule/size-limit.ts';
 import { inverse } from '../../networks/arrange/arrange.ts';
+import { withoutFallbackPaths } from '../../networks/jobs/fallback-paths.ts';
+import { jobRouter } from '../../networks/jobs/job-router.ts';
 import { balancedPaths, hasUnequalPlanes, type PlaneTrial } from '../../networks/routing/balance-planes.ts';
 import type { Routing } from '../../networks/routing/fabric-router.ts';
 import { countPlanes, pathsOnPlanes } from '../../networks/routing/planes.ts';
 import { isClearlyShorter, trialTime } from '../flow/path-trial.ts';
 import type { Job } from './job.ts';
-import { jobRouter } from './job-router.ts';
 
 /** A flow in the arrays that the simulation reads. */
 export interface PackedFlow extends Flow {
@@ -34,8 +35,8 @@ const PER_JOB = 2 ** 20;
 
 /** `nth` is the place of the job in its experiment. @throws TooLargeError */
 export function routeJob(job: Job, nth: number, cables: Network, routing: Routing | undefined): RoutedJob {
-  const network = cables.beforeFallback ?? cables;
-  const { flowsOf, routerAt, usesFallback } = jobRouter(job.placement, cables, routing);
+  const network = withoutFallbackPaths(cables);
+  const { flowsOf, rerouteAt, usesFallback } = jobRouter(job.placement, cables, routing);
   const counted = { nFlows: 0, nLinks: 0 };
   const routed = job.connections.map(({ src, dst, channel, path }) => {
     const found = path ? [{ links: path }] : flowsOf(src, dst, nth * PER_JOB + channel);
@@ -52,12 +53,10 @@ export function routeJob(job: Job, nth: number, cables: Network, routing: Routin
   const hasPlanes = alternatesPlanes && takesTurns && !usesFallback && countPlanes(network) > 1;
   const flows = hasPlanes ? spread(job, network, routed) : routed;
   const flowsAt: RoutedJob['flowsAt'] = (speeds) => {
-    const around = routerAt(speeds);
+    const reroute = rerouteAt(speeds);
     return job.connections.map(({ src, dst, channel, path }, c) => {
-      // Fixed paths only change if they are broken.
-      const least = routing && !path ? 1 : Number.MIN_VALUE;
-      const isHit = flows[c].some(({ links }) => links.some((link) => speeds[link] < least));
-      return (isHit && around(src, dst, nth * PER_JOB + channel)?.map(packed)) || flows[c];
+      const found = reroute(flows[c], [src, dst, nth * PER_JOB + channel], path !== undefined);
+      return found === flows[c] ? flows[c] : found.map(packed);
     });
   };
   return { ...job, flows, flowsAt };

@@ -3,7 +3,7 @@ import type { Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { clusterLowerBound } from '../../collectives/bounds/cluster-bound.ts';
 import { metricsOfRun, timeBoundOn } from '../../engines/all-reduce.ts';
-import { linkPlaces } from '../../nccl/model/link-places.ts';
+import { linkPlaces } from '../../networks/jobs/link-places.ts';
 import type { PointResult } from '../point-result.ts';
 import type { RunOnCluster } from './on-cluster.ts';
 

@@ -4,13 +4,13 @@ import type { Groups, Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { type FormRule, formsOf } from '../../collectives/build/planning-forms.ts';
 import type { Arranged } from '../../networks/arrange/arrange.ts';
-import type { JobNetwork } from './job-network.ts';
+import type { JobLinks } from '../../networks/jobs/job-links.ts';
 
 const known = new WeakMap<Network, readonly Network[]>();
 
 /** `formsOf` for each way to assign NICs to channels. `vertices` and `links` lead to the placed network. */
 export function formsOfJob(
-  job: JobNetwork,
+  job: JobLinks,
   rule: FormRule,
   { collective, messages }: Pick<AllReduceSpec, 'collective' | 'messages'>,
 ): readonly Arranged[] {

@@ -10,8 +10,8 @@ import { beforeLanes, isOnPlanes } from '../../collectives/schedule/spread-over-
 import { fabricRun, type Surroundings } from '../../engines/fabric/fabric-run.ts';
 import { type Job, jobOf } from '../../engines/fabric/job.ts';
 import { hasOnePathEach, linkShares, type RoutedJob, routeJob, withPaths } from '../../engines/fabric/routed-job.ts';
-import { withFallbackPaths } from '../../networks/arrange/fallback-paths.ts';
-import { followedByOthers } from '../../networks/arrange/job-subnetwork.ts';
+import { addedPathsOf, withFallbackPaths } from '../../networks/jobs/fallback-paths.ts';
+import { placementIn, withForeignLinks } from '../../networks/jobs/job-router.ts';
 import { type Fabric, fabricOf } from '../../networks/routing/fabric-of.ts';
 import type { Routing } from '../../networks/routing/fabric-router.ts';
 import { wrongFlows } from '../../networks/routing/wrong-flows.ts';
@@ -54,21 +54,20 @@ export function planJob(
   const collective = prepared.value;
   const fabric = fabricOf(topology);
   const built = fabric.vertices ? fabric.cables.descriptor.build(fabric.cables.values) : collective.network;
-  const cables = collective.network.beforeFallback ? withFallbackPaths(built) : built;
+  const cables = addedPathsOf(collective.network) ? withFallbackPaths(built) : built;
   // An algorithm on all cables takes the same paths as without faults and other jobs.
   const keepsPaths = !fabric.vertices && !spec.messages;
 
   const asJob = (candidate: CandidateInForm): Prepared<CandidateJob> => {
     const found = collective.runnableOf(candidate);
     if (!found.ok) return found;
-    const { network, vertices, links } = collective.orderOf(candidate);
+    const order = collective.orderOf(candidate);
     // A routing chooses among parallel links itself, and the paths of a placed job through planes depend on its ports.
     const { schedule } = found.value;
     const original = (routing || (!keepsPaths && isOnPlanes(schedule))) && beforeLanes(schedule);
-    const runnable = original ? runnableOf(original, network) : found.value;
-    const inFabric = vertices?.map((vertex) => fabric.vertices?.[vertex] ?? vertex) ?? fabric.vertices;
+    const runnable = original ? runnableOf(original, order.network) : found.value;
     const keepsLanes = beforeLanes(runnable.schedule) !== undefined;
-    const job = jobOf(runnable, { network, vertices: inFabric, links, keepsPaths, keepsLanes }, routing !== undefined);
+    const job = jobOf(runnable, { ...placementIn(fabric, order), keepsPaths, keepsLanes }, routing !== undefined);
     return { ok: true, value: { collective, candidate, runnable, job } };
   };
   const seeds = routing?.descriptor.isRandom ? TRIAL_SEEDS : [0];
@@ -112,11 +111,9 @@ export function planJob(
 
 /** The same job on the `shared` cables and their fallback paths, which another job or a fault needs. */
 export function besideFallbackPaths(planned: PlannedJob, shared: Network): PlannedJob {
-  if (planned.cables.beforeFallback) return planned;
+  if (addedPathsOf(planned.cables)) return planned;
   const cables = withFallbackPaths(shared);
-  const { placement } = planned.job;
-  const links = followedByOthers(placement.links ?? [], cables.from.length);
-  return { ...planned, cables, job: { ...planned.job, placement: { ...placement, links } } };
+  return { ...planned, cables, job: { ...planned.job, placement: withForeignLinks(planned.job.placement, cables) } };
 }
 
 /** What a plugin returns is checked. */

@@ -4,7 +4,7 @@ import type { SettingChange } from '../../api/explanation.ts';
 import type { Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { descriptorIn, valuesOf } from '../../bodies/kind-of-value.ts';
-import { linkPlaces } from '../../nccl/model/link-places.ts';
+import { linkPlaces } from '../../networks/jobs/link-places.ts';
 import { withoutDoubleCosts } from '../collective/library-costs.ts';
 import { createAllReduceRunner } from '../collective/run-all-reduce.ts';
 import type { Trial } from './trials.ts';

@@ -1,19 +1,20 @@
 /** Names the level of each cable, as operators of clusters do. */
 import type { Network } from '../../api/network.ts';
-import { linkPlaces } from '../../nccl/model/link-places.ts';
+import { addedPathsOf, withoutFallbackPaths } from '../../networks/jobs/fallback-paths.ts';
+import { linkPlaces } from '../../networks/jobs/link-places.ts';
 import type { CableLinks } from './cables.ts';
 
 /** Each name is a noun whose plural ends in s. */
 export function cableLevels(network: Network, cables: CableLinks): readonly string[] {
   const { from, to, shape } = network;
-  const before = network.beforeFallback ?? network;
+  const before = withoutFallbackPaths(network);
   const { isInside } = linkPlaces(before);
   const depths = depthsOf(network);
   const ofRanks = isInside.filter((_, link) => from[link] < shape.nRanks);
   // Ranks below one switch also count as a node, although they may be the hosts of a rack.
   const hasNics = ofRanks.includes(0) && ofRanks.includes(1) && !before.shape.grid;
   return cables.map(([link]) => {
-    if (link >= isInside.length && network.fallbackPaths?.kind === 'pcie') return 'PCIe cable';
+    if (link >= isInside.length && addedPathsOf(network) === 'pcie') return 'PCIe cable';
     const lower = Math.min(depths[from[link]], depths[to[link]]);
     const isSideways = depths[from[link]] === depths[to[link]];
     if (hasNics && isInside[link]) return 'intra-node cable';

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../api/cluster.ts';
 import type { Catalog } from '../../api/descriptor.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
-import { linkPlaces } from '../../nccl/model/link-places.ts';
+import { linkPlaces } from '../../networks/jobs/link-places.ts';
 import { countLinkUse } from '../collective/link-use.ts';
 import { runOnCluster } from '../collective/on-cluster.ts';
 import type { Winner } from '../collective/prepare-collective.ts';

@@ -11,7 +11,7 @@ import { isOperation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { AllReduceSpec, RunSpec, StepSpec } from '../../api/run.ts';
 import { createLruCache } from '../../base/numbers/lru-cache.ts';
-import { withFallbackPaths } from '../../networks/arrange/fallback-paths.ts';
+import { withFallbackPaths } from '../../networks/jobs/fallback-paths.ts';
 import { fabricOf, withAllSwitches } from '../../networks/routing/fabric-of.ts';
 import { withParts } from '../collective/part-runner.ts';
 import { createAllReduceRunner } from '../collective/run-all-reduce.ts';

@@ -2,8 +2,8 @@
 
 import type { Network } from '../../api/network.ts';
 import type { LinkPayload, Load, Pair, Paths } from '../../api/traffic.ts';
-import { withFallbackPaths } from '../../networks/arrange/fallback-paths.ts';
 import { linksFrom } from '../../networks/build/links-from.ts';
+import { withFallbackPaths } from '../../networks/jobs/fallback-paths.ts';
 import { cablesOf } from '../../networks/routing/cables.ts';
 import { speedsUnder } from '../../networks/routing/fabric-router.ts';
 import type { Cabling, NetworkHistory } from './network-history.ts';

@@ -3,8 +3,8 @@
 import type { Network } from '../../api/network.ts';
 import type { LinkUsage } from '../../api/traffic.ts';
 import type { BusiestLink } from '../../api/training.ts';
-import { isAssumedLink, withFallbackPaths } from '../../networks/arrange/fallback-paths.ts';
-import { PCIE_ASSUMED } from '../../networks/files/pcie.ts';
+import { withFallbackPaths } from '../../networks/jobs/fallback-paths.ts';
+import { notesOnUsedLinks } from '../../networks/jobs/job-notes.ts';
 import { vertexNames } from '../../networks/routing/fabric-of.ts';
 import { utilizationOf } from '../../networks/routing/utilization.ts';
 import type { NetworkHistory } from './network-history.ts';
@@ -42,9 +42,8 @@ export function bytesOnLinks(history: NetworkHistory, usage: LinkUsage): readonl
   return bytes.map((own) => Number(own.toPrecision(12)));
 }
 
-export function notesOnAssumedLinks(history: NetworkHistory, usage: LinkUsage): readonly string[] {
-  const isAssumed = usage.busy.some((time, id) => time > 0 && isAssumedLink(history.first.network, id));
-  return isAssumed ? [PCIE_ASSUMED] : [];
+export function notesOnLinks(history: NetworkHistory, usage: LinkUsage): readonly string[] {
+  return notesOnUsedLinks(history.first.network, (link) => usage.busy[link] > 0);
 }
 
 export const noteOnOverload = ({ name }: BusiestLink): string =>

@@ -3,10 +3,8 @@
 import type { Network } from '../../api/network.ts';
 import type { Flow } from '../../api/routing.ts';
 import type { Hop } from '../../api/traffic.ts';
-import { withFallbackPaths, withNeededPaths } from '../../networks/arrange/fallback-paths.ts';
-import { idleRankTest } from '../../networks/arrange/job-vertices.ts';
-import { degradedRouter, fabricRouter, type Routing, speedsUnder } from '../../networks/routing/fabric-router.ts';
-import { fallbackRouter, type PartialRouter } from '../../networks/routing/fallback-router.ts';
+import { messageRoutes } from '../../networks/jobs/message-routes.ts';
+import { speedsUnder } from '../../networks/routing/fabric-router.ts';
 import { createUncachedRouter, type Router } from '../../networks/routing/routing.ts';
 import type { NetworkHistory, Phase } from './network-history.ts';
 
@@ -18,50 +16,17 @@ export interface PhaseRoutes {
 
 /** `reached`: the achieved fraction of the bandwidth. `routerOf` gives the paths of a run without a routing. */
 export function phaseRoutes(
-  { first, routing }: NetworkHistory,
+  { first, routing, faults: all }: NetworkHistory,
   { cabling, faults }: Phase,
   reached: number,
   routerOf: (network: Network) => Router,
 ): PhaseRoutes {
-  const { network: healthy } = cabling ?? first;
-  const isPartOfMachine = healthy.placement !== undefined && healthy.fallbackPaths !== undefined;
-  const cables = isPartOfMachine ? withFallbackPaths(healthy) : healthy;
+  const known = faults.filter(({ reroute }) => reroute === 0);
+  const { network: cables, route } = messageRoutes({ ...(cabling ?? first), routing, faults: all, known }, routerOf);
   const speeds = speedsUnder(cables, faults);
   if (!cabling) speeds.fill(0);
   const network = { ...cables, bandwidth: cables.bandwidth.map((rate, link) => rate * speeds[link] * reached) };
-  const known = faults.filter(({ reroute }) => reroute === 0);
-  const knownSpeeds = known.length > 0 ? speedsUnder(healthy, known) : undefined;
-  const detour = knownSpeeds && degradedRouter(healthy, routing, knownSpeeds);
-  const flowsOf = routing && fabricRouter(healthy, routing);
-  const pathOf = routerOf(healthy);
-  const isIdle = idleRankTest(healthy);
-  const aroundIdle = isPartOfMachine && routerAroundIdleRanks(healthy, routing, speedsUnder(cables, known));
-  // Fixed paths only change if they are broken.
-  const minSpeed = routing ? 1 : Number.MIN_VALUE;
-  return {
-    network,
-    route(from, to) {
-      if (from === to) return [];
-      const usual = flowsOf?.(from, to, 0) ?? [{ links: pathOf(from, to) }];
-      const hops = hopsOf(network, usual);
-      const other = knownSpeeds && hops.some(({ link }) => knownSpeeds[link] < minSpeed) && detour?.(from, to, 0);
-      const found = other ? hopsOf(network, other) : hops;
-      const own = aroundIdle && found.some(({ link }) => isIdle(healthy.to[link])) && aroundIdle(from, to, 0);
-      return own ? hopsOf(network, own) : found;
-    },
-  };
-}
-
-/** For a job on part of a machine. It prefers fallback paths if its collectives do. `speeds` includes these paths. */
-function routerAroundIdleRanks(placed: Network, routing: Routing | undefined, speeds: Float64Array): PartialRouter {
-  const cables = withFallbackPaths(placed);
-  const isIdle = idleRankTest(placed);
-  const own = speeds.map((speed, link) => (isIdle(cables.from[link]) || isIdle(cables.to[link]) ? 0 : speed));
-  const overFallback = fallbackRouter(cables, (link) => own[link] > 0, routing);
-  const withoutFallback = degradedRouter(placed, routing, own.subarray(0, placed.from.length));
-  const [first, second] =
-    withNeededPaths(placed) === placed ? [withoutFallback, overFallback] : [overFallback, withoutFallback];
-  return (...connection) => first(...connection) ?? second(...connection);
+  return { network, route: (from, to) => (from === to ? [] : hopsOf(network, route(from, to))) };
 }
 
 export const hopOn = ({ bandwidth, latency }: Network, link: number, depth: number, share = 1): Hop => ({

@@ -1,12 +1,13 @@
 /** The unlisted topologies that run a collective of a training as a placed job. */
 import { type BoundKind, type Catalog, defineTopology, type TopologyDescriptor } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
-import type { FallbackPaths, Network } from '../../api/network.ts';
+import type { Network } from '../../api/network.ts';
 import { createLruCache } from '../../base/numbers/lru-cache.ts';
-import { placedCluster, placedNetwork, placedShape, placedVertices } from '../../networks/arrange/placed-network.ts';
+import { withClientsBeside } from '../../networks/jobs/clients-beside.ts';
+import { withSharedLinks } from '../../networks/jobs/fallback-paths.ts';
+import { placedCluster, placedNetwork, placedShape, placedVertices } from '../../networks/jobs/placed-network.ts';
 import { fabricOf } from '../../networks/routing/fabric-of.ts';
 import { prepareKind } from '../prepare.ts';
-import { withClientsBeside } from './clients-beside.ts';
 import { required } from './network-history.ts';
 
 /** With spaces, so that no other kind has these names. */
@@ -66,17 +67,8 @@ export const someRanks = defineTopology({
   build({ network, ranks, sharing, forwards }) {
     const job = placedNetwork(network.descriptor.build(network.values), ranks);
     const placed = forwards ? { ...job, placement: undefined } : job;
-    if (sharing.length === 0) return placed;
-    // A group plans as if it were alone, like a job beside others.
-    const { bandwidth, rated = bandwidth } = placed;
-    const fallbackPaths = placed.fallbackPaths && sharedPaths(placed.fallbackPaths, sharing.slice(bandwidth.length));
-    return { ...placed, rated, fallbackPaths, bandwidth: bandwidth.map((speed, link) => speed / sharing[link]) };
+    return sharing.length === 0 ? placed : withSharedLinks(placed, sharing);
   },
-});
-
-const sharedPaths = (paths: FallbackPaths, sharing: readonly number[]): FallbackPaths => ({
-  ...paths,
-  links: paths.links.map((link, nth) => ({ ...link, rated: link.bandwidth, bandwidth: link.bandwidth / sharing[nth] })),
 });
 
 interface Built {

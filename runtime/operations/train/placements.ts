@@ -6,10 +6,10 @@ import type { AllReduceSpec } from '../../api/run.ts';
 import { checkRankCount } from '../../collectives/schedule/fabric-limits.ts';
 import { participantsOf } from '../../collectives/schedule/participants.ts';
 import { inverse } from '../../networks/arrange/arrange.ts';
-import { withFallbackPaths } from '../../networks/arrange/fallback-paths.ts';
-import { placedShape, placedVertices } from '../../networks/arrange/placed-network.ts';
+import { linksBeside, numberWithClients } from '../../networks/jobs/clients-beside.ts';
+import { fallbackLinksOf, withFallbackPaths } from '../../networks/jobs/fallback-paths.ts';
+import { placedShape, placedVertices } from '../../networks/jobs/placed-network.ts';
 import { firstError } from '../prepare.ts';
-import { linksBeside, numberWithClients } from './clients-beside.ts';
 import type { Cabling } from './network-history.ts';
 import { cachedNetwork, withRanks, withSharing } from './placed-kinds.ts';
 import { substituteAlgorithm } from './reduction-times.ts';
@@ -147,7 +147,7 @@ const fits = ({ descriptor, values }: Placing['algorithm'], { network }: Cabling
 /** Whether every message has only one possible path. */
 function hasFixedPaths({ hasFaults, hasRouting }: Placing, { network }: Cabling): boolean {
   const { isTree, isComplete } = subnetworksOf(network);
-  return (isTree && !network.fallbackPaths) || (isComplete && !hasFaults && !hasRouting);
+  return (isTree && fallbackLinksOf(network).length === 0) || (isComplete && !hasFaults && !hasRouting);
 }
 
 /** Whether `Subnetworks.of` gives the times of a placed job. Libraries and written algorithms also read its hosts. */
@@ -175,7 +175,7 @@ function onRanks(
   const isTooLarge = needsRoutes && checkRankCount(ranks.length) !== undefined;
   const inJob = placing.hasFaults && inverse(placedVertices({ ...shape, nRanks: shape.nRanks + beside.length }, own));
   const copies = beside.flatMap((rank) => linksBeside(network, rank)).map(([, , link]) => ~link);
-  const fallbackLinks = network.fallbackPaths?.links.map((_, nth) => shape.nLinks + nth) ?? [];
+  const fallbackLinks = fallbackLinksOf(network);
   return {
     topology: withRanks(wholeNetwork(cabling, beside), own, needsRoutes && !isTooLarge),
     ...(inJob && {

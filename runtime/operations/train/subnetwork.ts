@@ -4,9 +4,9 @@
  */
 import type { Network, NetworkShape } from '../../api/network.ts';
 import { irregularStructure } from '../../networks/arrange/irregular-structure.ts';
-import { placedShape, shapeOfAnyRanks } from '../../networks/arrange/placed-network.ts';
 import { linksFrom } from '../../networks/build/links-from.ts';
-import { type CopiedLink, linksBeside } from './clients-beside.ts';
+import { type CopiedLink, linksBeside } from '../../networks/jobs/clients-beside.ts';
+import { placedShape, shapeOfAnyRanks } from '../../networks/jobs/placed-network.ts';
 import type { ListedNetwork } from './unlisted-kinds.ts';
 
 export interface Subnetworks {

@@ -3,6 +3,7 @@
 import type { PointTraffic } from '../../api/point-details.ts';
 import type { TrainSpec } from '../../api/run.ts';
 import type { LinkUsage } from '../../api/traffic.ts';
+import { addedPathsOf } from '../../networks/jobs/fallback-paths.ts';
 import { cablesOf, MOST_DRAWN_LINKS } from '../../networks/routing/cables.ts';
 import { vertexNames } from '../../networks/routing/fabric-of.ts';
 import { pictureOfNetwork } from '../../networks/routing/picture-of.ts';
@@ -44,7 +45,7 @@ export function trainingTraffic(spec: TrainSpec, run: (tracer: TrainingTracer) =
   const names = vertexNames(fabric.cables);
   // The run can have switches that the picture of the topology merges or omits.
   const picture =
-    (spec.routes || network.beforeFallback) &&
+    (spec.routes || addedPathsOf(network)) &&
     pictureOfNetwork(topology.label, network, (vertex) => names(fabric.vertices?.[vertex] ?? vertex));
   return {
     ok: true,

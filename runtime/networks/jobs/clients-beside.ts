@@ -1,10 +1,10 @@
 /** In a round of some workers, the worker on a server's rank is a second machine beside the server. */
 import type { Network, NetworkShape } from '../../api/network.ts';
-import { idleRankTest } from '../../networks/arrange/job-vertices.ts';
-import { shapeOfAnyRanks } from '../../networks/arrange/placed-network.ts';
-import { linksFrom } from '../../networks/build/links-from.ts';
-import { buildNetwork } from '../../networks/build/network-builder.ts';
-import { createRouter } from '../../networks/routing/routing.ts';
+import { linksFrom } from '../build/links-from.ts';
+import { buildNetwork } from '../build/network-builder.ts';
+import { createRouter } from '../routing/routing.ts';
+import { isSwitch } from './job-vertices.ts';
+import { shapeOfAnyRanks } from './placed-network.ts';
 
 /** A link with the speed and latency of `original`. `~rank` is the machine beside that rank. */
 export type CopiedLink = readonly [tail: number, head: number, original: number];
@@ -14,8 +14,7 @@ export function linksBeside(network: Network, rank: number): readonly CopiedLink
   const { shape, to, bandwidth } = network;
   const out = linksFrom(network, rank).reduce((best, link) => (bandwidth[link] > bandwidth[best] ? link : best));
   const into = linksFrom(network, to[out]).find((link) => to[link] === rank) ?? out;
-  const isIdleGpu = network.fallbackPaths !== undefined && idleRankTest(network)(to[out]);
-  const peer = to[out] >= shape.nRanks && !isIdleGpu ? to[out] : rank;
+  const peer = isSwitch(network, to[out]) ? to[out] : rank;
   const links: CopiedLink[] = [
     [~rank, peer, out],
     [peer, ~rank, into],

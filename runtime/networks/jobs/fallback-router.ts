@@ -2,9 +2,9 @@
 import type { Network } from '../../api/network.ts';
 import type { Flow, FlowsOf } from '../../api/routing.ts';
 import { linksFrom } from '../build/links-from.ts';
-import { degradedRouter, type Routing } from './fabric-router.ts';
-import { distancesTo } from './routing.ts';
-import { spreadPath } from './spread-path.ts';
+import { degradedRouter, type Routing } from '../routing/fabric-router.ts';
+import { distancesTo } from '../routing/routing.ts';
+import { spreadPath } from '../routing/spread-path.ts';
 
 /** Returns `undefined` if it has no path. */
 export type PartialRouter = (...connection: Parameters<FlowsOf>) => readonly Flow[] | undefined;

@@ -1,7 +1,7 @@
 /** Cuts the vertices that a job uses out of its placed network. */
 import type { Network } from '../../api/network.ts';
+import { type Arranged, inverse } from '../arrange/arrange.ts';
 import { buildNetwork } from '../build/network-builder.ts';
-import { type Arranged, inverse } from './arrange.ts';
 
 /** `kept` begins with all ranks. `vertices` and `links` of the result end with the ones that were left out. */
 export function jobSubnetwork(network: Network, kept: readonly number[]): Required<Arranged> {

@@ -36,3 +36,14 @@ export function verticesBetweenRanks(
   }
   return used;
 }
+
+/** Whether the idle ranks lie on a grid, whose routers forward messages. GPUs have none. */
+export function hasIdleRouters({ placement }: Network): boolean {
+  if (!placement) return false;
+  const { shape, fallbackPaths } = placement.whole;
+  return (shape.grid !== undefined || shape.isPartOfGrid === true) && !fallbackPaths;
+}
+
+/** Whether a machine beside a rank can be connected to this vertex. */
+export const isSwitch = (network: Network, vertex: number): boolean =>
+  vertex >= network.shape.nRanks && !(network.fallbackPaths && idleRankTest(network)(vertex));
