@@ -8,7 +8,10 @@ from typing import Any
 
 
 class Attachment(str):
-    """A hash that carries its content. pandas copies, compares and prints attributes, and writes them to Parquet; all of these see only the hash."""
+    """A hash that carries its content.
+
+    pandas copies, compares and prints attributes, and writes them to Parquet; all of these see only the hash.
+    """
 
     text: str
 

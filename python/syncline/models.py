@@ -31,7 +31,8 @@ def weights(
 
     `source` is a file, or the rows of one point among the results of `run`. That run is repeated from its stored plan.
     `point` is an index in the sweep, from 0; a search gives its best trial. `seed` defaults to the first one.
-    A linear model also has the column `coefficient`, in the units of the data. `frame.attrs` has the `axes` of the run, and `notes`.
+    A linear model also has the column `coefficient`, in the units of the data.
+    `frame.attrs` has the `axes` of the run, and `notes`.
 
     Raises `SynclineError` if the run fails, diverges, or ends with other metrics than its row.
     """
@@ -66,7 +67,9 @@ def standardization(
     return _table("standardization", source, experiment, point, options_of({**values, **(set or {})}, plugins, seed))
 
 
-def _table(name: str, source: Runs, experiment: Optional[str], point: Optional[int], options: Dict[str, Any]) -> pd.DataFrame:
+def _table(
+    name: str, source: Runs, experiment: Optional[str], point: Optional[int], options: Dict[str, Any]
+) -> pd.DataFrame:
     if experiment:
         options["experiment"] = experiment
     if point is not None:

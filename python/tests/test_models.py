@@ -19,7 +19,8 @@ FIT = """experiment fit {
 class Models(unittest.TestCase):
     @classmethod
     def setUpClass(cls) -> None:
-        cls.table = pd.DataFrame(np.random.default_rng(0).normal([50, -3, 7], [9, 0.1, 2], (40, 3)), columns=["a", "b", "y"])
+        values = np.random.default_rng(0).normal([50, -3, 7], [9, 0.1, 2], (40, 3))
+        cls.table = pd.DataFrame(values, columns=["a", "b", "y"])
         with tempfile.TemporaryDirectory() as folder:
             cls.table.to_csv(Path(folder, "t.csv"), index=False)
             Path(folder, "fit.syncline").write_text(FIT)
@@ -39,7 +40,8 @@ class Models(unittest.TestCase):
         self.assertEqual(weights.attrs["axes"], {"lr": 0.5, "seed": 5})
 
     def test_take_a_single_row(self) -> None:
-        np.testing.assert_allclose(syncline.standardization(self.runs.iloc[1]).scale, self.table[["a", "b"]].std(ddof=0))
+        features = syncline.standardization(self.runs.iloc[1])
+        np.testing.assert_allclose(features.scale, self.table[["a", "b"]].std(ddof=0))
 
     def test_ask_for_one_point(self) -> None:
         with self.assertRaisesRegex(syncline.SynclineError, "point 1  lr = 0.5"):
