@@ -5,12 +5,14 @@
 
 import { AstUtils, DocumentState, type LangiumDocument, type LangiumSharedCoreServices, type URI } from 'langium';
 import type { AnyDescriptor, Catalog, Param } from '../runtime/api/descriptor.ts';
+import type { FileForm } from '../runtime/base/files/read-data.ts';
+import { isCodePageError } from '../runtime/base/text/decode-text.mjs';
 import { isActive } from './active-documents.ts';
 import type { Catalogs } from './catalogs.ts';
 import { createDataReader, type FileValue, type ReadFile, readModel } from './data-reader.ts';
 import { fileTextsOf, setFileTexts } from './file-texts.ts';
 import * as ast from './generated/ast.ts';
-import { expectationAt } from './semantics/expectation.ts';
+import { expectationAt, paramAt } from './semantics/expectation.ts';
 import { uriFrom } from './semantics/names/imported-uri.ts';
 import { createSlowReader } from './slow-reads.ts';
 
@@ -43,9 +45,14 @@ export function readDataFiles(shared: LangiumSharedCoreServices, catalogs: Catal
       const texts = new Map<string, FileValue>();
       const before = readBefore.get(document);
       const now = new Map<string, ReadFile>();
-      for (const { uri, param } of pathsOfData(document, catalogs(document))) {
+      const catalog = catalogs(document);
+      const paths = pathsOfData(document, catalog);
+      const encoded = paths.filter(({ node }) => namesEncoding(node, catalog)).map(({ uri }) => uri.toString());
+      for (const { uri, param } of paths) {
         const address = uri.toString();
-        if (texts.has(address)) continue;
+        // A data set accepts the code page for which a measurement has refused the same file.
+        if (texts.has(address) && !(param?.isLarge && isCodePageError(texts.get(address)))) continue;
+        const form = encoded.includes(address) ? UNDECODED : (param ?? {});
         if (param?.isTorch && !isActive(shared, document.uri)) {
           withoutModels.add(document);
           continue;
@@ -54,7 +61,7 @@ export function readDataFiles(shared: LangiumSharedCoreServices, catalogs: Catal
         const readNow = (): Promise<ReadFile> =>
           param?.isTorch
             ? readModel(FileSystemProvider, address, document.uri.toString())
-            : readUntilUnchanged(address, () => read(address, param ?? {}, earlier));
+            : readUntilUnchanged(address, () => read(address, form, earlier));
         const isSlow = isEditor && (param?.isTorch || ((param?.isLarge || param?.digest) && !earlier));
         const patience = param?.isTorch ? KNOWN_MODEL : undefined;
         // While Python describes a changed model, the earlier description stands in.
@@ -69,6 +76,15 @@ export function readDataFiles(shared: LangiumSharedCoreServices, catalogs: Catal
       setFileTexts(document, texts);
     }
   });
+}
+
+const UNDECODED: FileForm = { isLarge: true, keepsBytes: true };
+
+/** Whether the call around a path has an argument for the encoding. A path in a `vary` line can reach any call of its experiment. */
+function namesEncoding(path: ast.Text, catalog: Catalog): boolean {
+  const around = AstUtils.getContainerOfType(path, ast.isCall) ?? AstUtils.getContainerOfType(path, ast.isExperiment);
+  if (!around || !expectationAt(path, catalog)?.param?.isLarge) return false;
+  return AstUtils.streamAst(around).some((node) => ast.isArgument(node) && paramAt(node, catalog)?.param.isEncoding);
 }
 
 /** Reads again if a folder changes meanwhile, as while its files are copied, because it is not looked at afterwards. */

@@ -95,6 +95,9 @@ export function createDataReader(provider: FileSystemProvider): DataReader {
     if (before?.isFolder) return before;
     // Like a folder, such a file is read again only when it has changed.
     if (form.digest) return { value: await form.digest(filesAt(files, uri)), form, isFolder: true };
+    // Avoids another attempt to decode a file in a code page.
+    const wasUndecoded = !form.isBinary && before?.source instanceof Uint8Array;
+    if (wasUndecoded && isSame(before.source, await files.readBytes(uri))) return before;
     const { source, isFolder } = await readSource(files, uri, form);
     if (before?.source !== undefined && isSame(before.source, source)) return before;
     const decoded = await decode(source, uri, form).catch((error: unknown) => ({ value: decodingError(error) }));

@@ -81,6 +81,25 @@ describe('the data of a training', () => {
     }
   });
 
+  it('show each column in the hover of their call, as their problem reads it', async () => {
+    const files = services.shared.workspace.FileSystemProvider;
+    const { readFile } = files;
+    files.readFile = async () => 'id,t (min),kind,price\n7,1,a|b,$5.50\n9,,c,$6\n';
+    try {
+      const text = await hover('problem p = leastSquares(from|Csv("./a.csv", omit: ["id"]))');
+      const rows = [
+        '| id | omitted | 7 · 9 |',
+        '| t (min) | numeric feature, converted from min (times 60) | 60 · *missing* |',
+        '| kind | 2 indicator features | a\\|b · c |',
+        '| price | real label, read as amounts in \\$ | 5.5 · 6 |',
+      ];
+      assert(text.includes(rows.join('\n')), text);
+      assert(text.includes('`t (min)` is converted from min (times 60)'), text);
+    } finally {
+      files.readFile = readFile;
+    }
+  });
+
   it('complete their column names, inside and outside of quotes', async () => {
     const files = services.shared.workspace.FileSystemProvider;
     const { readFile } = files;

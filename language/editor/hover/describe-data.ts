@@ -3,8 +3,10 @@
  * contain them.
  */
 import { type AstNode, AstUtils } from 'langium';
+import type { ColumnReading } from '../../../runtime/api/dataset.ts';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { KindExpr, KindValue } from '../../../runtime/api/expr.ts';
+import { inMarkdown, markdownTable } from '../../../runtime/base/text/markdown-text.ts';
 import { elaborated } from '../../document-analysis.ts';
 import * as ast from '../../generated/ast.ts';
 import { constantOf } from '../../semantics/context.ts';
@@ -15,7 +17,7 @@ import { validKind } from '../../semantics/values/valid-kind.ts';
 /** A paragraph for each different data set in an expression; empty if it has none that reads files. */
 export function describeDataIn(expr: unknown, catalog: Catalog): string {
   return describeAll(
-    datasetsIn(expr).filter(({ isInner }) => !isInner),
+    datasetsIn(expr, catalog).filter(({ isInner }) => !isInner),
     catalog,
   );
 }
@@ -31,30 +33,65 @@ export function describeDataAt(node: AstNode, catalog: Catalog): string {
   const around = declaration
     ? declarations.get(declaration)
     : planned?.plan.experiments.find(({ name }) => name === experiment?.name);
-  const ofKind = datasetsIn(around).filter(({ kind }) => kind.kind === descriptor.name);
+  const ofKind = datasetsIn(around, catalog).filter(({ kind }) => kind.kind === descriptor.name);
   const written = ofKind.filter(({ kind }) => kind.label === canonicalText(call));
-  return describeAll(written.length > 0 ? written : ofKind, catalog);
+  return describeAll(written.length > 0 ? written : ofKind, catalog, { showsColumns: true });
 }
 
 interface Found {
   readonly kind: KindExpr | KindValue;
   /** Whether it is an argument of another data set. */
   readonly isInner: boolean;
+  /** Whether its problem reads numeric labels as real numbers. */
+  readonly isRegression: boolean;
 }
 
 /** Finds the data sets in any part of a plan. */
-function datasetsIn(part: unknown, isInner = false): readonly Found[] {
+function datasetsIn(
+  part: unknown,
+  catalog: Catalog,
+  around: Omit<Found, 'kind'> = { isInner: false, isRegression: false },
+): readonly Found[] {
   if (typeof part !== 'object' || part === null) return [];
-  const isData = 'args' in part && 'category' in part && part.category === 'dataset';
-  const inner = Object.values(part).flatMap((one) => datasetsIn(one, isInner || isData));
-  return isData ? [{ kind: part as Found['kind'], isInner }, ...inner] : inner;
+  const kind = 'args' in part && 'category' in part ? (part as Found['kind']) : undefined;
+  const isData = kind?.category === 'dataset';
+  const isRegression =
+    kind?.category === 'problem' ? catalog.find('problem', kind.kind)?.isRegression === true : around.isRegression;
+  const inside = { isInner: around.isInner || isData, isRegression };
+  const inner = Object.values(part).flatMap((one) => datasetsIn(one, catalog, inside));
+  return isData ? [{ kind, ...around }, ...inner] : inner;
 }
 
-function describeAll(found: readonly Found[], catalog: Catalog): string {
-  const sentences = found.flatMap(({ kind }) => {
+function describeAll(found: readonly Found[], catalog: Catalog, { showsColumns = false } = {}): string {
+  const paragraphs = found.flatMap(({ kind, isRegression }) => {
     const value = 'op' in kind ? (constantOf(kind) as KindValue | undefined) : kind;
     const data = value && validKind('dataset', value, catalog);
-    return data?.descriptor.describe?.(data.values) ?? [];
+    if (!data) return [];
+    const { descriptor } = data;
+    const values = (isRegression && descriptor.forRegression?.(data.values)) || data.values;
+    const sentence = descriptor.describe?.(values);
+    const columns = showsColumns && descriptor.describeColumns?.(values);
+    return [...(sentence ? [`**Data** ${sentence}`] : []), ...(columns ? [columnTable(columns)] : [])];
   });
-  return [...new Set(sentences)].map((sentence) => `**Data** ${sentence}`).join('\n\n');
+  return [...new Set(paragraphs)].join('\n\n');
+}
+
+const MAX_COLUMNS = 200;
+const MAX_CHARACTERS = 24;
+
+/** A very wide table shows its first columns and the last, which often has the labels. */
+function columnTable(columns: readonly ColumnReading[]): string {
+  const rows = columns.map(({ name, reading, firstValues }) => [
+    inMarkdown(name),
+    inMarkdown(reading),
+    firstValues.map(valueInCell).join(' · '),
+  ]);
+  const nHidden = rows.length - MAX_COLUMNS;
+  if (nHidden > 1) rows.splice(MAX_COLUMNS - 1, nHidden, [`*${nHidden} more*`, '', '']);
+  return markdownTable(['column', 'reading', 'first values'], rows);
+}
+
+function valueInCell(value: string): string {
+  if (value === '') return '*missing*';
+  return inMarkdown(value.length > MAX_CHARACTERS ? `${value.slice(0, MAX_CHARACTERS)}…` : value);
 }

@@ -5,9 +5,11 @@
 
 import { AstUtils } from 'langium';
 import type { Param } from '../../../runtime/api/descriptor.ts';
+import { isUndecoded, undecodedBytes } from '../../../runtime/base/files/undecoded-text.ts';
 import { UnreadableFile } from '../../../runtime/base/files/unreadable-file.ts';
 import { UnusableModel } from '../../../runtime/base/files/unusable-model.ts';
-import { TextError } from '../../../runtime/base/text/decode-text.mjs';
+import { dataText } from '../../../runtime/base/text/data-text.ts';
+import { decodeText, TextError } from '../../../runtime/base/text/decode-text.mjs';
 import { MOST_CHARACTERS } from '../../data-files.ts';
 import { fileTextsOf } from '../../file-texts.ts';
 import type * as ast from '../../generated/ast.ts';
@@ -31,7 +33,8 @@ export function elaborateFilePath(node: ast.Text, { what, param }: Expectation, 
   const texts = fileTextsOf(document);
   // The file is not read yet; the document is checked again afterwards.
   if (uri && !texts.has(uri.toString())) return { type: FILE, expr: undefined };
-  const read = uri && texts.get(uri.toString());
+  const value = uri && texts.get(uri.toString());
+  const read = typeof value === 'string' && !param?.isLarge && isUndecoded(value) ? strictlyDecoded(value) : value;
   const text = read instanceof TextError && param?.isLog ? (read.text ?? read) : read;
   if (text === undefined) {
     const message = (shown: string): string => `there is no file \`${shown}\` for ${what}`;
@@ -59,6 +62,16 @@ export function elaborateFilePath(node: ast.Text, { what, param }: Expectation, 
     return BROKEN;
   }
   return { type: FILE, expr: literal(kept) };
+}
+
+/** For a file that a data set of the same document has left undecoded. */
+function strictlyDecoded(value: string): string | TextError {
+  try {
+    return dataText(decodeText(undecodedBytes(value)));
+  } catch (error) {
+    if (error instanceof TextError) return error;
+    throw error;
+  }
 }
 
 const knownParts = perContent<string>('kept part of a data file', 400);

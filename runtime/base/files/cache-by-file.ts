@@ -1,6 +1,6 @@
 /** Caches what is parsed from a data file, because the editor asks after each key press, and every run asks too. */
 import { FileError } from './file-error.ts';
-import { textOfFile } from './large-files.ts';
+import { decodeFile } from './large-files.ts';
 
 /** Characters of all cached files. The newest file is kept whatever its size. */
 const MAX_CHARACTERS = 128 * 2 ** 20;
@@ -11,16 +11,25 @@ interface Entry<T> {
   readonly result: T | FileError;
 }
 
-/** The returned function takes the value of a file parameter. A `FileError` is cached too, and thrown again. */
-export function cacheByFile<T>(parse: (text: string) => T, maxFiles: number): (file: string) => T {
+/**
+ * The returned function takes the value of a file parameter. `parse` also gets the remarks on its encoding. A `FileError`
+ * is cached too, and thrown again.
+ */
+export function cacheByFile<T>(
+  parse: (text: string, remarks: readonly string[]) => T,
+  maxFiles: number,
+  encoding?: string,
+): (file: string) => T {
   let entries: Entry<T>[] = [];
   function create(file: string): Entry<T> {
-    const text = textOfFile(file);
+    let size = 0;
     try {
-      return { file, size: text.length, result: parse(text) };
+      const { text, remarks } = decodeFile(file, encoding);
+      size = text.length;
+      return { file, size, result: parse(text, remarks) };
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      return { file, size: text.length, result: error };
+      return { file, size, result: error };
     }
   }
   return (file) => {

@@ -5,6 +5,7 @@
  */
 import { TORCH_MARK } from '../../api/torch.ts';
 import type { NumberArray } from './arrays/number-array.ts';
+import { type DecodedText, decodeContent, isUndecoded } from './undecoded-text.ts';
 
 export type Content = string | readonly NumberArray[];
 
@@ -18,7 +19,7 @@ export interface LargeFile {
 
 export interface FileReference {
   readonly hash: string;
-  readonly form: 'arrays' | 'text';
+  readonly form: 'arrays' | 'text' | 'bytes';
   readonly uri: string;
 }
 
@@ -62,7 +63,10 @@ function loaded(): Map<string, LargeFile> {
   return global[Symbol.for('syncline.largeFiles')]!;
 }
 
-export const formOf = (content: Content): FileReference['form'] => (typeof content === 'string' ? 'text' : 'arrays');
+export function formOf(content: Content): FileReference['form'] {
+  if (typeof content !== 'string') return 'arrays';
+  return isUndecoded(content) ? 'bytes' : 'text';
+}
 
 /** B, or characters. */
 export const sizeOfContent = (content: Content): number =>
@@ -93,7 +97,11 @@ export function largeContent(value: string): Content | undefined {
 }
 
 /** The text for the value of a parameter that `isLarge` and is not binary. */
-export const textOfFile = (value: string): string => (largeContent(value) as string | undefined) ?? value;
+export const textOfFile = (value: string): string => decodeFile(value).text;
+
+/** Like `textOfFile`, with a remark if the encoding is a guess. @throws FileError */
+export const decodeFile = (value: string, encoding?: string): DecodedText =>
+  decodeContent((largeContent(value) as string | undefined) ?? value, encoding);
 
 /** B before the numbers of `shared`: the hash of the key that has taken them, and whether they are complete. */
 export const SHARED_HEAD = 8;

@@ -5,12 +5,13 @@
 import type { Param } from '../../api/descriptor.ts';
 import { binaryText } from '../text/binary-text.ts';
 import { dataText } from '../text/data-text.ts';
-import { decodeText } from '../text/decode-text.mjs';
+import { decodeText, isCodePageError } from '../text/decode-text.mjs';
 import { keptText } from './arrays/kept-arrays.ts';
 import { readArrays } from './arrays/read-arrays.ts';
 import { folderText } from './folder-text.ts';
 import type { Content } from './large-files.ts';
 import { isParquet, parquetAsArrays, parquetAsTable } from './parquet/read-parquet.ts';
+import { undecodedText } from './undecoded-text.ts';
 import { unpack } from './unpack.ts';
 import { UnreadableFile } from './unreadable-file.ts';
 
@@ -31,7 +32,10 @@ export interface FolderEntry {
   readonly isDirectory: boolean;
 }
 
-export type FileForm = Pick<Param, 'isBinary' | 'isLarge' | 'takesFolder' | 'digest'>;
+export interface FileForm extends Pick<Param, 'isBinary' | 'isLarge' | 'takesFolder' | 'digest'> {
+  /** Whether a text stays undecoded, because an argument names its encoding. */
+  readonly keepsBytes?: boolean;
+}
 
 /** A file before it is decoded: its bytes, or its text. */
 export type Source = Uint8Array | string;
@@ -46,27 +50,44 @@ const PACKED = /\.(gz|bz2|zst|zip)$/i;
 export async function readSource(
   files: FileAccess,
   uri: string,
-  { isBinary, isLarge, takesFolder }: FileForm,
+  { isBinary, isLarge, takesFolder, keepsBytes }: FileForm,
 ): Promise<{ readonly source: Source; readonly isFolder: boolean }> {
   const joined = takesFolder ? await folderText(files, uri, MOST_LARGE_CHARACTERS) : undefined;
   if (joined !== undefined) return { source: joined, isFolder: true };
-  const isText = !isBinary && !PARQUET.test(uri) && !(isLarge && PACKED.test(uri));
-  return { source: await (isText ? files.readText(uri) : files.readBytes(uri)), isFolder: false };
+  const isText = !isBinary && !keepsBytes && !PARQUET.test(uri) && !(isLarge && PACKED.test(uri));
+  try {
+    if (isText) return { source: await files.readText(uri), isFolder: false };
+  } catch (error) {
+    if (!isLarge || !isCodePageError(error)) throw error;
+  }
+  return { source: await files.readBytes(uri), isFolder: false };
 }
 
 /** Arrays for a parameter that `isBinary` and `isLarge`, otherwise text. @throws TextError */
-export async function contentOf(source: Source, uri: string, { isBinary, isLarge }: FileForm): Promise<Content> {
+export async function contentOf(
+  source: Source,
+  uri: string,
+  { isBinary, isLarge, keepsBytes }: FileForm,
+): Promise<Content> {
   if (typeof source === 'string') return dataText(source);
   if (PARQUET.test(uri) || (isLarge && isParquet(source))) {
     if (!isBinary) return dataText(await parquetAsTable(source));
     const arrays = await parquetAsArrays(source);
     return isLarge ? arrays : keptText(arrays);
   }
+  if (!isBinary && !PACKED.test(uri)) return undecodedText(source);
   const entries = await unpack(source);
   if (isBinary) return isLarge ? readArrays(entries) : entries.map(({ bytes }) => binaryText(bytes)).join('');
   const files = entries.filter(({ name }) => !/^__MACOSX\/|\/$/.test(name));
-  if (files.length === 1) return dataText(decodeText(files[0].bytes));
-  throw new UnreadableFile(`expected an archive with one file, found ${files.length}`, 'unpack it');
+  if (files.length !== 1)
+    throw new UnreadableFile(`expected an archive with one file, found ${files.length}`, 'unpack it');
+  const [{ bytes }] = files;
+  try {
+    if (!keepsBytes) return dataText(decodeText(bytes));
+  } catch (error) {
+    if (!isCodePageError(error)) throw error;
+  }
+  return undecodedText(bytes);
 }
 
 /** SHA-256 of the bytes of a file, or of a text in UTF-8, in hexadecimal digits. */

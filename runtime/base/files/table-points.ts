@@ -3,7 +3,8 @@
  * omitted with a note.
  */
 import { FileError } from './file-error.ts';
-import { lengthOf, type TableLayout, type TableRow, uneven } from './table-layout.ts';
+import { lengthOf, type TableRow } from './parse-rows.ts';
+import { type TableLayout, uneven } from './table-layout.ts';
 import { isMissing, type NumberCell, numberCellIn } from './table-numbers.ts';
 
 /** A row with its cells parsed as numbers. */
@@ -24,8 +25,8 @@ export const SUMMARY =
 export const summaryNote = (line: number, word: string): string =>
   `line ${line}, \`${word}\`, summarizes other rows and is ignored`;
 
-/** Cells without a result, or too narrow for it: `inf`, `#DIV/0!`, `####`. */
-export const NO_RESULT = /^(?:[-+]?inf(?:inity)?|#[\w/]+[!?]?|#+)$/i;
+/** Cells without a result, or too narrow for it: `inf`, `#DIV/0!`, `####`, and `..` or `:` in official statistics. */
+export const NO_RESULT = /^(?:[-+]?inf(?:inity)?|#[\w/]+[!?]?|#+|\.{2,}|…|:)$/i;
 
 /**
  * Adds a note for everything that is omitted.

@@ -62,23 +62,60 @@ async function entriesOfBzip2(bytes: Uint8Array): Promise<readonly Entry[]> {
 /** B: the record at the end of an archive, and the longest comment after it. */
 const [END_RECORD, LONGEST_COMMENT] = [22, 65_535];
 
+/** B: the record before the end that points to the end record of ZIP64. */
+const ZIP64_LOCATOR = 20;
+
+/** B */
+interface Extent {
+  readonly start: number;
+  readonly size: number;
+}
+
+const getUint64 = (view: DataView, at: number): number => Number(view.getBigUint64(at, true));
+
+function directoryOf(view: DataView): Extent & { readonly nEntries: number } {
+  let end = view.byteLength - END_RECORD;
+  while (view.getUint32(end, true) !== 0x06054b50) {
+    if (--end < view.byteLength - END_RECORD - LONGEST_COMMENT) throw new Error('expected the directory of an archive');
+  }
+  const locator = end - ZIP64_LOCATOR;
+  if (locator < 0 || view.getUint32(locator, true) !== 0x07064b50)
+    return {
+      nEntries: view.getUint16(end + 10, true),
+      size: view.getUint32(end + 12, true),
+      start: view.getUint32(end + 16, true),
+    };
+  const record = getUint64(view, locator + 8);
+  if (view.getUint32(record, true) !== 0x06064b50) throw new Error('expected the end record of ZIP64');
+  return {
+    nEntries: getUint64(view, record + 32),
+    size: getUint64(view, record + 40),
+    start: getUint64(view, record + 48),
+  };
+}
+
+/** In ZIP64, the extra field with the id 1 has each of the two sizes and the offset whose own field is 0xffffffff. */
+function extentOfEntry(view: DataView, entry: number): Extent {
+  let extra = entry + 46 + view.getUint16(entry + 28, true);
+  const end = extra + view.getUint16(entry + 30, true);
+  while (extra < end && view.getUint16(extra, true) !== 1) extra += 4 + view.getUint16(extra + 2, true);
+  let nWide = 0;
+  const [, size, start] = [24, 20, 42].map((field) => {
+    const value = view.getUint32(entry + field, true);
+    return value === 0xffffffff && extra < end ? getUint64(view, extra + 4 + 8 * nWide++) : value;
+  });
+  return { start, size };
+}
+
 async function entriesOfArchive(bytes: Uint8Array): Promise<readonly Entry[]> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  let end = bytes.length - END_RECORD;
-  while (view.getUint32(end, true) !== 0x06054b50) {
-    if (--end < bytes.length - END_RECORD - LONGEST_COMMENT) throw new Error('expected the directory of an archive');
-  }
+  const directory = directoryOf(view);
   const entries: Entry[] = [];
-  const directory = view.getUint32(end + 16, true);
-  const directoryEnd = directory + view.getUint32(end + 12, true);
   // The directory at the end has the sizes, which the entries themselves can leave out.
-  for (let at = directory; at < directoryEnd; ) {
-    const [method, size, nameLength] = [
-      view.getUint16(at + 10, true),
-      view.getUint32(at + 20, true),
-      view.getUint16(at + 28, true),
-    ];
-    const start = view.getUint32(at + 42, true);
+  for (let at = directory.start; at < directory.start + directory.size; ) {
+    const method = view.getUint16(at + 10, true);
+    const nameLength = view.getUint16(at + 28, true);
+    const { start, size } = extentOfEntry(view, at);
     const from = start + 30 + view.getUint16(start + 26, true) + view.getUint16(start + 28, true);
     const packed = bytes.subarray(from, from + size);
     const name = new TextDecoder().decode(bytes.subarray(at + 46, at + 46 + nameLength));
@@ -95,6 +132,6 @@ async function entriesOfArchive(bytes: Uint8Array): Promise<readonly Entry[]> {
     entries.push({ name, bytes: content });
     at += 46 + nameLength + view.getUint16(at + 30, true) + view.getUint16(at + 32, true);
   }
-  if (entries.length < view.getUint16(end + 10, true)) throw new Error('expected all entries in the directory');
+  if (entries.length < directory.nEntries) throw new Error('expected all entries in the directory');
   return entries;
 }

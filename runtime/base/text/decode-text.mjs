@@ -42,6 +42,60 @@ export function decodeText(bytes) {
   return textIn(bytes).replace(/^\uFEFF+/, '');
 }
 
+/**
+ * Whether `decodeText` has found text in a code page that it cannot identify.
+ * @param {unknown} error
+ */
+export const isCodePageError = (error) => error instanceof TextError && error.text !== undefined;
+
+/** Python's names of encodings that the Encoding Standard lacks, without hyphens and underscores. */
+const PYTHON_NAMES = new Map([
+  ['utf8sig', 'utf-8'],
+  ['utf16', 'utf-16le'],
+  ['utf16le', 'utf-16le'],
+  ['utf16be', 'utf-16be'],
+  ['macroman', 'macintosh'],
+  ['cp932', 'shift_jis'],
+  ['cp936', 'gbk'],
+  ['cp949', 'euc-kr'],
+  ['cp950', 'big5'],
+]);
+
+/**
+ * The name of an encoding in the WHATWG Encoding Standard; `undefined` if it is unknown.
+ * @param {string} name
+ * @returns {string | undefined}
+ */
+export function standardEncoding(name) {
+  const joined = name.toLowerCase().replace(/[-_ ]/g, '');
+  for (const label of [name.replaceAll('_', '-'), PYTHON_NAMES.get(joined) ?? joined]) {
+    try {
+      return new TextDecoder(label).encoding;
+    } catch {
+      // Tries the next spelling.
+    }
+  }
+  return undefined;
+}
+
+/** The bytes 0x80 to 0x9f of Windows-1252, which some versions of Node decode as control characters. */
+const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
+
+/**
+ * Decodes bytes in a given encoding, without a byte-order mark.
+ * @param {Uint8Array} bytes
+ * @param {string} name
+ * @returns {string}
+ * @throws {TypeError} if the bytes are invalid in this encoding.
+ */
+export function decodeAs(bytes, name) {
+  const encoding = standardEncoding(name) ?? name;
+  const isBigEndian = encoding === 'utf-16le' && bytes[0] === 0xfe && bytes[1] === 0xff;
+  const text = new TextDecoder(isBigEndian ? 'utf-16be' : encoding, { fatal: true }).decode(bytes);
+  if (encoding !== 'windows-1252') return text;
+  return text.replace(/^\xef\xbb\xbf/, '').replace(/[\x80-\x9f]/g, (sign) => WINDOWS_1252[sign.charCodeAt(0) - 0x80]);
+}
+
 /** @param {Uint8Array} bytes */
 function textIn(bytes) {
   const packed = PACKED.find(({ start }) => [...start].every((sign, i) => bytes[i] === sign.charCodeAt(0)));
@@ -160,10 +214,13 @@ const PAGES = [1250, 1251, 1252, 1253, 1254, 1255, 1256, 1257, 1258].map((page) 
  * @param {Uint8Array} bytes
  */
 function oneByteText(bytes) {
-  const texts = new Set(PAGES.map((page) => decoded(bytes, page)));
-  const [text] = texts;
-  if (texts.size === 1 && text !== undefined) return text;
-  if (bytes.some((byte) => byte < 0x20 && (byte < 0x09 || byte > 0x0d))) throw new TextError('other bytes');
+  const occurs = new Uint8Array(256);
+  for (let i = 0; i < bytes.length; i++) occurs[bytes[i]] = 1;
+  const different = Uint8Array.from(occurs.keys()).filter((byte) => occurs[byte]);
+  const isUnambiguous = new Set(PAGES.map((page) => decoded(different, page))).size === 1;
+  const text = isUnambiguous ? decoded(bytes, PAGES[0]) : undefined;
+  if (text !== undefined) return text;
+  if (different.some((byte) => byte < 0x20 && (byte < 0x09 || byte > 0x0d))) throw new TextError('other bytes');
   const before = bytes.subarray(
     0,
     bytes.findIndex((byte) => byte >= 0x80),

@@ -40,7 +40,12 @@ export async function loadLargeFiles(named: unknown): Promise<void> {
 
 async function read({ hash, form, uri }: FileReference): Promise<LargeFile> {
   const path = fileURLToPath(uri);
-  const how = { isLarge: true, isBinary: form === 'arrays', takesFolder: form === 'text' };
+  const how = {
+    isLarge: true,
+    isBinary: form === 'arrays',
+    takesFolder: form === 'text',
+    keepsBytes: form === 'bytes',
+  };
   try {
     const { source } = await readSource(FILES, uri, how);
     if ((await hashOf(source)) === hash) return { hash, content: await contentOf(source, uri, how) };

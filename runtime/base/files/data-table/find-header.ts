@@ -1,8 +1,20 @@
 /** Decides whether a data set has a header, and in which line. Gaps in a sample never make it the header. */
-import { areUnits, bare, lengthOf, type TableLayout, type TableRow } from '../table-layout.ts';
+import { lengthOf, type TableRow } from '../parse-rows.ts';
+import { areUnits, bare, type TableLayout } from '../table-layout.ts';
 import { isErrorCell, isMissing, numberCellIn } from '../table-numbers.ts';
-import { NO_RESULT, type PointRow } from '../table-points.ts';
+import type { PointRow } from '../table-points.ts';
+import { rowWithNames } from './named-header.ts';
 import { hasNumber, type Preview } from './preview.ts';
+import {
+  countFilled,
+  countRecurring,
+  isTitle,
+  isTypeRow,
+  namesNumbers,
+  sharesWord,
+  widthOf,
+  wordColumns,
+} from './row-kinds.ts';
 
 /** A first row that could be the header or a sample. */
 export interface HeaderGuess extends TableRow {
@@ -13,15 +25,19 @@ export interface HeaderGuess extends TableRow {
 export interface Header extends Pick<TableLayout, 'line' | 'head' | 'units'> {
   /** The first line of the table, after any titles. */
   readonly start: number;
+  /** Rows of types or descriptions between the header and the samples. */
+  readonly annotations?: readonly TableRow[];
   readonly guess?: HeaderGuess;
 }
 
-export function findHeader(preview: Preview, hasHeader: boolean | undefined): Header {
+/** `knownNames` are columns that the header must have. */
+export function findHeader(preview: Preview, hasHeader: boolean | undefined, knownNames: readonly string[]): Header {
   const { rows, comments } = preview;
-  const names = hasHeader === false ? undefined : rowOfNames(preview);
-  if (names) return headerAt(preview, names);
   const first = firstRow(preview);
   if (hasHeader === false) return numberedColumns(preview, first);
+  const guessed = rowOfNames(preview);
+  const names = rowWithNames(preview, knownNames, guessed ?? first) ?? guessed;
+  if (names) return headerAt(preview, names, guessed);
   const { isHeader, isCertain } = judgeFirstRow(preview, first);
   const comment = comments.findLast(({ line, cells }) => line < first.line && cells.length === widthOf(rows));
   if (comment && !isHashSample(comment) && (hasNumber(first) || !isHeader)) return headerAt(preview, comment);
@@ -30,42 +46,9 @@ export function findHeader(preview: Preview, hasHeader: boolean | undefined): He
   return { ...(isHeader ? headerAt(preview, first) : numberedColumns(preview, first)), guess };
 }
 
-/** The number of words of a row that another row has in the same column. */
-export function countRecurring({ rows }: Preview, row: PointRow): number {
-  const recurs = (column: number): boolean =>
-    rows.some((other) => other.line !== row.line && other.cells[column] === row.cells[column]);
-  return wordColumns(row).filter(recurs).length;
-}
-
-const isWord = (cell: string): boolean => !isMissing(cell) && !isErrorCell(cell) && !NO_RESULT.test(cell);
-
-const wordColumns = ({ cells, figures }: PointRow): number[] =>
-  cells.flatMap((cell, column) => (!figures[column] && isWord(cell) ? [column] : []));
-
 /** A first sample such as `#N/A,3.5,yes` looks like a header in a comment. */
 const isHashSample = ({ cells }: TableRow): boolean =>
   isErrorCell(`#${cells[0]}`) || 2 * cells.filter(numberCellIn).length >= cells.length;
-
-const countFilled = ({ cells }: TableRow): number => cells.filter((cell) => cell !== '').length;
-
-const widthOf = (rows: readonly TableRow[]): number => Math.max(...rows.map(({ cells }) => lengthOf(cells)));
-
-/** Whether a row has a word in a column of numbers, other than a word that samples have there too. */
-function namesNumbers({ rows, isNumeric }: Preview, row: PointRow): boolean {
-  const isInSample = (column: number): boolean =>
-    rows.some((other) => other !== row && other.cells[column] === row.cells[column] && hasNumber(other));
-  return wordColumns(row).some((column) => isNumeric[column] && !isInSample(column));
-}
-
-/** A title is narrower than the table. Spreadsheets pad it, or a pair such as `Rows,150`, with empty cells. */
-function isTitle(preview: Preview, row: PointRow): boolean {
-  const { rows, isNumeric } = preview;
-  if (row.figures[row.cells.findIndex((cell) => cell !== '')]) return false;
-  const width = Math.min(isNumeric.length, widthOf(rows));
-  if (row.cells.length < width || row.cells.length > isNumeric.length + 1) return true;
-  const isShort = countFilled(row) <= 2 && lengthOf(row.cells) < width;
-  return isShort && wordColumns(row).length > 0 && countRecurring(preview, row) === 0;
-}
 
 const firstRow = (preview: Preview): PointRow => preview.rows.find((row) => !isTitle(preview, row)) ?? preview.rows[0];
 
@@ -81,7 +64,8 @@ function rowOfNames(preview: Preview): PointRow | undefined {
       isBelowSample ||= hasNumber(row) && !isTitle(preview, row);
       continue;
     }
-    if (hasNumber(row) || countFilled(row) < 2 || (names && areUnits(row.cells, names.cells))) continue;
+    if (hasNumber(row) || countFilled(row) < Math.min(2, preview.isNumeric.length)) continue;
+    if (names && (areUnits(row.cells, names.cells) || (!isTitle(preview, names) && isTypeRow(preview, row)))) continue;
     const isFirst = !isBelowSample && (!names || lengthOf(names.cells) < lengthOf(row.cells));
     const isDistinct = new Set(row.cells).size > 1 && countRecurring(preview, row) === 0;
     if (isFirst || (isDistinct && lengthOf(row.cells) >= widthOf(rows.slice(index)))) names = row;
@@ -103,14 +87,25 @@ function judgeFirstRow(preview: Preview, row: PointRow): { readonly isHeader: bo
   return { isHeader: 2 * nRecurring < nWords, isCertain: nWords > 0 && nRecurring === 0 };
 }
 
-function headerAt({ rows, isNumeric }: Preview, { line, cells }: TableRow): Header {
-  const next = rows.find((row) => row.line > line);
-  const hasUnits =
-    next &&
-    !hasNumber(next) &&
-    areUnits(next.cells, cells) &&
-    next.cells.some((cell, column) => isNumeric[column] && !isMissing(cell));
-  return { start: line, head: cells, line: hasUnits ? next.line : line, units: hasUnits ? next.cells.map(bare) : [] };
+/** Includes the units, types and further names below the header. These end with `lastNames`, or later. */
+function headerAt(preview: Preview, { line: start, cells: head }: TableRow, lastNames?: TableRow): Header {
+  const { rows, isNumeric } = preview;
+  const below = rows.filter((row) => row.line > start);
+  const annotations: TableRow[] = [];
+  let units: readonly string[] = [];
+  let line = start;
+  for (const row of below) {
+    if (hasNumber(row)) break;
+    const { cells } = row;
+    const aboveNumbers = cells.filter((cell, column) => isNumeric[column] && !isMissing(cell));
+    const hasNames =
+      row.line <= (lastNames?.line ?? 0) || (new Set(aboveNumbers).size > 1 && namesNumbers(preview, row));
+    if (units.length === 0 && aboveNumbers.length > 0 && areUnits(cells, head)) units = cells.map(bare);
+    else if (isTypeRow(preview, row) || (hasNames && !sharesWord(row, below.filter(hasNumber)))) annotations.push(row);
+    else break;
+    line = row.line;
+  }
+  return { start, head, line, units, annotations };
 }
 
 /** Names the columns `0`, `1` and so on, as pandas does. Empty columns get no name. */

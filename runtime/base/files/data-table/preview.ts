@@ -1,20 +1,29 @@
 /** The first rows of a data set, which show its separator, its width and the types of its columns. */
 import { FileError } from '../file-error.ts';
+import { type ParsedRows, parseRows, type TableRow } from '../parse-rows.ts';
 import {
-  commentsIn,
   delimitersOf,
   FIRST_ROWS,
   hashRowsIn,
   headAboveNumbers,
   inLineOrder,
   namedRows,
+  namesInComments,
   noTable,
-  rowsIn,
-  type TableRow,
 } from '../table-layout.ts';
 import { numberCellIn } from '../table-numbers.ts';
 import { holdsNumbers, type PointRow } from '../table-points.ts';
 import { tableUnit } from '../table-units.ts';
+import { type Amount, amountIn, isCertainAmount } from './amount-cell.ts';
+import { chooseSplit, type Split } from './choose-separator.ts';
+import { withIndexField } from './row-names.ts';
+
+export interface PreviewOptions {
+  /** One character; a blank stands for any white space. Guessed if absent. */
+  readonly separator?: string;
+  /** Whether a single column is a table, as for samples without labels. */
+  readonly allowsOneColumn?: boolean;
+}
 
 export interface Preview {
   readonly delimiter: string;
@@ -31,24 +40,28 @@ const MIN_LINES = 40;
 const JSON_OR_MARKUP = /^\s*(?:\{|\[\s*[[{"\d]|<[!?a-z])/i;
 
 /** @throws FileError if there is no table. */
-export function previewOf(text: string, missing: ReadonlySet<string>): Preview {
-  const start = firstLines(text);
-  const aboveNumbers = headAboveNumbers(start);
-  if (!aboveNumbers && JSON_OR_MARKUP.test(start)) throw noTable(start);
-  const splits = delimitersOf(start).map((delimiter) => splitBy(start, delimiter, missing));
-  const [mostRegular] = splits.toSorted((a, b) => b.regular.length - a.regular.length || b.nNumbers - a.nNumbers);
-  if (mostRegular.regular.length === 0)
-    throw new FileError(1, 'expected a table with at least two columns', 'such as `height,weight,class`');
-  // A header above numbers is better evidence than a few more rows of equal width, which can be titles.
-  const { delimiter, rows, regular } =
-    splits.find(
-      (split) => split.delimiter === aboveNumbers?.delimiter && 2 * split.regular.length > mostRegular.regular.length,
-    ) ?? mostRegular;
+export function previewOf(
+  text: string,
+  missing: ReadonlySet<string>,
+  { separator, allowsOneColumn }: PreviewOptions,
+): Preview {
+  const candidates = (separator === undefined ? delimitersOf(text) : [separator]).map((delimiter) =>
+    withIndexField(parseRows(text, delimiter, { allowsWords: true, isEnough })),
+  );
+  if (separator === undefined && JSON_OR_MARKUP.test(text) && !headAboveNumbers(candidates)) throw noTable(text);
+  const splits = candidates.map((parsed) => splitOf(parsed, missing));
+  const best = chooseSplit(splits);
+  const split = (allowsOneColumn && 2 * best.regular.length < best.rows.length && singleColumn(splits)) || best;
+  if (split.regular.length === 0) {
+    const hint = 'such as `height,weight,class`; `separator` names the character between them';
+    throw new FileError(1, 'expected a table with at least two columns', hint);
+  }
+  const { parsed, rows, regular } = withAmounts(split);
   const withNumbers = regular.slice(Math.max(0, regular.findIndex(hasNumber)));
   // In a short table, titles, names and units can outnumber the samples.
   const typical = regular.length < MIN_LINES && withNumbers.every(hasNumber) ? withNumbers : regular;
   const isNumeric = regular[0].cells.map((_, column) => holdsNumbers(typical, column));
-  return { delimiter, rows, comments: commentsIn(start, delimiter), isNumeric };
+  return { delimiter: parsed.delimiter, rows, comments: namesInComments(parsed), isNumeric };
 }
 
 export const hasNumber = ({ figures }: PointRow): boolean => figures.some(Boolean);
@@ -65,19 +78,42 @@ export function parseRow({ line, cells: written }: TableRow, missing: ReadonlySe
   return { line, cells, figures };
 }
 
-function firstLines(text: string): string {
-  let end = 0;
-  for (let n = 0; n < MIN_LINES || (n < FIRST_ROWS && end < MAX_CHARACTERS); n++) {
-    end = text.indexOf('\n', end) + 1;
-    if (end === 0) return text;
-  }
-  return text.slice(0, end);
+const isEnough = (nRecords: number, nCharacters: number): boolean =>
+  nRecords >= FIRST_ROWS || (nRecords >= MIN_LINES && nCharacters >= MAX_CHARACTERS);
+
+/** `undefined` if the last row has several columns, as in a short table below many titles. */
+function singleColumn(splits: readonly Split[]): Split | undefined {
+  const { parsed, rows } = splits.find((split) => split.parsed.delimiter === ',') ?? splits[0];
+  if (splits.some((split) => split.regular.length > 2 && split.regular.at(-1) === split.rows.at(-1))) return undefined;
+  return { parsed, rows, regular: rows.filter(({ cells }) => cells.length === 1) };
 }
 
-/** `regular` has the rows of the most frequent width above 1. */
-function splitBy(text: string, delimiter: string, missing: ReadonlySet<string>) {
-  const plain = namedRows(rowsIn(text, delimiter, { allowsWords: true }), delimiter);
-  const hashed = hashRowsIn(text, delimiter);
+/** Counts amounts as numbers, so that a row of them is not the header. A single `$5` above plain numbers is a name. */
+function withAmounts({ parsed, rows, regular }: Split): Split {
+  const amountsOf = ({ cells, figures }: PointRow) =>
+    isEnumeration(cells) ? [] : cells.map((cell, column) => figures[column] ?? amountIn(cell));
+  const amounts: (Amount | undefined)[][] = rows.map(amountsOf);
+  const hasAmounts = regular[0].cells.map((_, column) => {
+    const found = amounts.map((row) => row[column]).filter((amount) => amount !== undefined);
+    const nSymbols = found.filter(({ currency, measure }) => currency || measure).length;
+    return nSymbols !== 1 && found.some((amount) => isCertainAmount(amount, parsed.delimiter));
+  });
+  const all = rows.map((row, index) => ({
+    ...row,
+    figures: row.figures.map((figure, column) => (hasAmounts[column] ? amounts[index][column] : figure)),
+  }));
+  return { parsed, rows: all, regular: all.filter(({ cells }) => cells.length === regular[0].cells.length) };
+}
+
+/** Printed tables number their columns `(1)`, `(2)` and so on. */
+export function isEnumeration(cells: readonly string[]): boolean {
+  const filled = cells.filter(Boolean);
+  return filled.length > 1 && filled.every((cell, index) => cell === `(${index + 1})`);
+}
+
+function splitOf(parsed: ParsedRows, missing: ReadonlySet<string>): Split {
+  const plain = namedRows(parsed);
+  const hashed = hashRowsIn(parsed);
   // Lines with `#` are only needed if all samples begin with it.
   const hasSamples = plain.length > hashed.length || plain.some(({ cells }) => cells.some(numberCellIn));
   const rows = (hasSamples ? plain : inLineOrder([...plain, ...hashed])).map((row) => parseRow(row, missing));
@@ -89,6 +125,5 @@ function splitBy(text: string, delimiter: string, missing: ReadonlySet<string>) 
     byWidth.set(row.cells.length, group);
     if (group.length >= regular.length) regular = group;
   }
-  const nNumbers = regular.reduce((sum, { figures }) => sum + figures.filter(Boolean).length, 0);
-  return { delimiter, rows, regular, nNumbers };
+  return { parsed, rows, regular };
 }

@@ -1,20 +1,33 @@
 /** Removes summary rows without gaps. Only their numbers distinguish them from samples of a class such as `Average`. */
 import type { Table, TableColumn } from '../read-table.ts';
 import { SUMMARY, summaryNote } from '../table-points.ts';
+import { readAmounts } from './amount-column.ts';
 import { TOTAL } from './sample-rows.ts';
 import { withValues } from './with-values.ts';
 
 type Numbers = NonNullable<TableColumn['numbers']>;
 
-export function withoutSummaries(table: Table): Table {
+export function withoutSummaries(table: Table, delimiter: string): Table {
   const numeric = table.columns.flatMap(({ numbers }) => (numbers ? [numbers] : []));
+  let withAmounts: readonly Numbers[] | undefined;
   const notes = new Map<number, string>();
   for (const { cells } of table.columns.filter(({ numbers }) => !numbers)) {
     const words = [...new Set(cells.filter((cell) => SUMMARY.test(cell)))];
     for (const word of words) {
+      withAmounts ??= table.columns
+        .map((column) => (readAmounts(column, table, delimiter)?.column ?? column).numbers)
+        .filter((numbers) => numbers !== undefined);
+      const rows = rowsWith(word, cells);
+      // A total often has no unit price.
+      const filled = withAmounts.filter(
+        (numbers) => numeric.includes(numbers) || rows.some((row) => numbers[row] !== undefined),
+      );
+      const readings = filled.every((numbers) => numeric.includes(numbers)) ? [numeric] : [numeric, filled];
       // The other words can be further summaries, or classes.
-      if (![words, [word]].some((excluded) => isProven(word, cells, excluded, numeric))) continue;
-      for (const row of rowsWith(word, cells)) notes.set(row, summaryNote(table.lines[row], word));
+      const proves = (columns: readonly Numbers[]): boolean =>
+        [words, [word]].some((excluded) => isProven(word, cells, excluded, columns));
+      if (!readings.some(proves)) continue;
+      for (const row of rows) notes.set(row, summaryNote(table.lines[row], word));
     }
   }
   if (notes.size === 0) return table;

@@ -2,19 +2,22 @@
  * Reads the table of a data set. Unlike a table of measurements, it needs neither a header nor numbers, and its units
  * can be of any subject.
  */
+
+import { FileError } from '../file-error.ts';
+import { lengthOf, parseRows, sheetRows, type TableRow } from '../parse-rows.ts';
 import { readByRules, type Table, type TableColumn, type TableRules } from '../read-table.ts';
-import { lengthOf, normalizedLines, rowsIn, type TableRow, withHashRows } from '../table-layout.ts';
+import { normalizedLines, withHashRows } from '../table-layout.ts';
 import { numberCellIn } from '../table-numbers.ts';
 import { headingIn, inBaseUnits } from '../table-units.ts';
+import { type AmountReading, readAmounts } from './amount-column.ts';
 import { commentRowsIn } from './comment-rows.ts';
-import { findHeader, type HeaderGuess } from './find-header.ts';
-import { previewOf } from './preview.ts';
+import { findHeader, type Header, type HeaderGuess } from './find-header.ts';
+import { type Preview, type PreviewOptions, previewOf } from './preview.ts';
 import { withoutSummaries } from './proven-summaries.ts';
-import { withIndexField } from './row-names.ts';
 import { sampleRows } from './sample-rows.ts';
 import { withValues } from './with-values.ts';
 
-export interface DataTableOptions {
+export interface DataTableOptions extends PreviewOptions {
   /** Whether the table has a header; guessed if absent. */
   readonly header?: boolean;
   /** Words and numbers that are read as empty cells. */
@@ -26,16 +29,46 @@ export interface DataTable extends Table {
   readonly guess?: HeaderGuess;
   /** Sentences about skipped parts that hold no data, such as titles. */
   readonly remarks: readonly string[];
+  /** The number of each row in a spreadsheet, from 1. It differs from its line after cells with line breaks. */
+  sheetRows(): readonly number[];
+  /** One of the columns with cells such as `$5.50` as numbers; `undefined` if it has no amounts. */
+  amountsOf(column: TableColumn): AmountReading | undefined;
 }
 
 /** Reads a table with one sample per row. @throws FileError */
-export function readDataTable(original: string, { header, missing = [] }: DataTableOptions = {}): DataTable {
-  const text = withIndexField(normalizedLines(original));
-  const marks = new Set(missing);
-  const preview = previewOf(text, marks);
-  const { guess, start, ...found } = findHeader(preview, header);
+export const readDataTable = (text: string, options: DataTableOptions = {}): DataTable =>
+  createDataTableReader(text, options)([]);
+
+/**
+ * The reader takes names of columns, which select the header among several rows of names. It parses the samples once for
+ * each header. Both functions throw a `FileError`.
+ */
+export function createDataTableReader(
+  original: string,
+  options: DataTableOptions,
+): (names: readonly string[]) => DataTable {
+  const text = normalizedLines(original);
+  const marks = new Set(options.missing);
+  const preview = previewOf(text, marks, options);
+  const byStart = new Map<string, DataTable | FileError>();
+  return (names) => {
+    const header = findHeader(preview, options.header, names);
+    const key = `${header.start} ${header.line}`;
+    try {
+      const table = byStart.get(key) ?? tableBelow(header, text, preview, marks);
+      if (table instanceof FileError) throw table;
+      byStart.set(key, table);
+      return { ...table, guess: header.guess };
+    } catch (error) {
+      if (error instanceof FileError) byStart.set(key, error);
+      throw error;
+    }
+  };
+}
+
+function tableBelow(header: Header, text: string, preview: Preview, marks: ReadonlySet<string>): DataTable {
   const { delimiter } = preview;
-  const { head, line } = found;
+  const { start, head, line, units, annotations = [] } = header;
   const skipped = preview.rows.filter((row) => row.line < start);
   const above = skipped.filter(
     (row) =>
@@ -44,21 +77,27 @@ export function readDataTable(original: string, { header, missing = [] }: DataTa
   // A sample can equal a header of numbers.
   const canRepeat = head.some((name) => name !== '' && !numberCellIn(name));
   const isRepeated = ({ cells }: TableRow): boolean => canRepeat && head.every((name, i) => name === cells[i]);
+  // The last call of `layoutOf` sees all lines that are not regular samples.
   let repeated: readonly TableRow[] = [];
+  let continuedLines: readonly number[] = [];
+  let commentRows = commentRowsIn([], preview, header);
   const rules: TableRules = {
     layoutOf(part) {
-      const layout = { ...found, delimiter, above };
-      const below = rowsIn(part, delimiter, { allowsWords: true }).filter((row) => row.line > line);
+      const layout = { head, line, units, delimiter, above };
+      const parsed = parseRows(part, delimiter, { allowsWords: true });
+      continuedLines = parsed.continuedLines;
+      commentRows = commentRowsIn(parsed.comments, preview, header);
+      const below = parsed.rows.filter((row) => row.line > line);
       repeated = below.filter(isRepeated);
-      const samples = below.filter((row) => !isRepeated(row)).concat(commentRowsIn(part, preview, found).samples);
-      return { ...layout, ...withHashRows(part, layout, samples, { allowsWords: true }) };
+      const samples = below.filter((row) => !isRepeated(row)).concat(commentRows.samples);
+      return { ...layout, ...withHashRows(parsed, layout, samples, { allowsWords: true }) };
     },
     pointsIn: (layout, notes) => sampleRows(layout, preview, marks, notes),
     headingIn: (name) => ({ ...headingIn(name), unknownUnit: undefined }),
     equalNames: 'all are read',
   };
   const table = readByRules(text, rules);
-  const { disabled, ambiguous } = commentRowsIn(text, preview, found);
+  const { disabled, ambiguous } = commentRows;
   const notes = remarkOn(ambiguous, 'a comment').map(
     (remark) =>
       `${remark}; if \`${ambiguous[0].cells[0]}\` is a value, put it in quotes, and otherwise remove the line`,
@@ -69,13 +108,31 @@ export function readDataTable(original: string, { header, missing = [] }: DataTa
       skipped.filter((row) => !above.includes(row)),
       'a title',
     ),
+    ...remarkOn(annotations, 'a description of the columns'),
     ...remarkOn(repeated, 'a repeated header'),
     ...remarkOn(disabled, 'a comment'),
     ...(line >= start && !canRepeat ? [`line ${start} is the header`] : []),
     ...(hasIndex ? ['the unnamed first column is an index'] : []),
   ];
-  const columns = marks.size === 0 ? table.columns : table.columns.map((column) => withoutMarks(column, marks));
-  return { ...withoutSummaries({ ...table, columns, notes: [...table.notes, ...notes] }), guess, remarks };
+  const columns = table.columns.map((column) => withoutMarks(column, marks));
+  const samples = withoutSummaries({ ...table, columns, notes: [...table.notes, ...notes] }, delimiter);
+  return {
+    ...samples,
+    remarks,
+    sheetRows: () => sheetRows(samples.lines, continuedLines),
+    amountsOf: createAmountReader(samples, delimiter, marks),
+  };
+}
+
+function createAmountReader(table: Table, delimiter: string, marks: ReadonlySet<string>): DataTable['amountsOf'] {
+  const known = new Map<TableColumn, AmountReading | undefined>();
+  return (column) => {
+    if (!known.has(column)) {
+      const reading = readAmounts(column, table, delimiter);
+      known.set(column, reading?.column ? { ...reading, column: withoutMarks(reading.column, marks) } : reading);
+    }
+    return known.get(column);
+  };
 }
 
 function remarkOn(rows: readonly TableRow[], what: string): string[] {
@@ -85,6 +142,7 @@ function remarkOn(rows: readonly TableRow[], what: string): string[] {
 
 /** The mark `-999` also matches `-999.0`. */
 function withoutMarks(column: TableColumn, marks: ReadonlySet<string>): TableColumn {
+  if (marks.size === 0) return column;
   const { unit, isPartOfName, numbers } = column;
   const values = [...marks]
     .filter(numberCellIn)

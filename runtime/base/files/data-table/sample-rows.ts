@@ -1,8 +1,10 @@
 /** Selects the rows of a data set that are samples. Summaries and remarks are omitted with a note. */
 import type { TableLayout } from '../table-layout.ts';
+import { isMissing } from '../table-numbers.ts';
 import { holdsNumbers, isPoint, isWhole, type PointRow, type Points, SUMMARY } from '../table-points.ts';
-import { countRecurring } from './find-header.ts';
-import { hasNumber, type Preview, parseRow } from './preview.ts';
+import { amountIn } from './amount-cell.ts';
+import { hasNumber, isEnumeration, type Preview, parseRow } from './preview.ts';
+import { countRecurring } from './row-kinds.ts';
 
 /** The words of `SUMMARY` that mean a sum. */
 export const TOTAL = /total|sum|somme|gesamt|计/i;
@@ -18,14 +20,30 @@ export function sampleRows(
   const isNumeric = layout.head.map((_, column) => holdsNumbers(rows, column));
   const isComplete = ({ figures }: PointRow): boolean => isNumeric.every((numeric, i) => !numeric || figures[i]);
   const categories = isNumeric.map((numeric, column) => categoriesIn(numeric ? [] : rows, column, isNumeric));
-  function isSample(row: PointRow): boolean {
+  const hasAmount = ({ cells }: PointRow): boolean =>
+    !isEnumeration(cells) && cells.some((cell, i) => preview.isNumeric[i] && amountIn(cell));
+  function isSample(row: PointRow, index: number): boolean {
     if (isComplete(row)) return true;
     const cells = row.cells.map((cell, column) => (categories[column]?.has(cell) ? '' : cell));
-    const isSummary = cells.some((cell) => SUMMARY.test(cell));
-    if (!isSummary && (hasNumber(row) || countRecurring(preview, row) > 0)) return true;
+    const word = cells.find((cell) => SUMMARY.test(cell));
+    const isSummary =
+      word !== undefined && (TOTAL.test(word) || !hasOwnWords(row, rows[index - 1] ?? rows[1] ?? row, isNumeric));
+    if (!isSummary && (hasNumber(row) || hasAmount(row) || countRecurring(preview, row) > 0)) return true;
     return isPoint({ ...row, cells }, isNumeric, layout, notes);
   }
   return { rows: rows.filter(isSample), isNumeric };
+}
+
+/** A summary has few words besides those of its block, unlike the row of a person called `Max`. */
+function hasOwnWords({ cells }: PointRow, neighbor: PointRow, isNumeric: readonly boolean[]): boolean {
+  const isOwn = (cell: string, column: number): boolean =>
+    !isNumeric[column] &&
+    cell !== neighbor.cells[column] &&
+    !isMissing(cell) &&
+    !SUMMARY.test(cell) &&
+    !/^all\b/i.test(cell) &&
+    !amountIn(cell);
+  return new Set(cells.filter(isOwn)).size > 1;
 }
 
 /**

@@ -2,7 +2,7 @@
 import type { TableColumn } from '../read-table.ts';
 
 export function withValues(
-  { name, header, unit, isPartOfName, cellUnits, note }: TableColumn,
+  { name, header, unit, isPartOfName, cellUnits, amountSymbol, note }: TableColumn,
   numbers: TableColumn['numbers'],
   getCells: () => readonly string[],
 ): TableColumn {
@@ -13,6 +13,7 @@ export function withValues(
     unit,
     isPartOfName,
     cellUnits,
+    amountSymbol,
     note,
     numbers,
     get cells() {

@@ -104,6 +104,30 @@ export function textWarnings(
   );
 }
 
+/** About mixed currencies and ambiguous decimal marks. */
+export function amountWarnings(
+  table: DataTable,
+  inputs: readonly TableColumn[],
+  target: TableColumn | undefined,
+  { omit = [], categorical = [] }: Choice,
+): Finding[] {
+  return (target ? [...inputs, target] : inputs).flatMap((column): Finding[] => {
+    const message = table.amountsOf(column)?.warning;
+    if (!message) return [];
+    const hint = 'write the amounts in one currency, with two decimals';
+    const finding = { code: 'dataset/amounts', severity: 'warning', message, hint } as const;
+    if (column === target) return [{ ...finding, param: 'file' }];
+    return [
+      {
+        ...finding,
+        hint: `${hint}, or list the column in \`omit\` or \`categorical\``,
+        addArgument: listArgument('omit', [...omit, column.header]),
+        otherArgument: listArgument('categorical', [...categorical, column.header]),
+      },
+    ];
+  });
+}
+
 export function identifierWarnings(inputs: readonly TableColumn[], { features, omit = [] }: Choice): Finding[] {
   const names = features ? [] : identifiersAmong(inputs).map(({ header }) => header);
   if (names.length === 0) return [];
