@@ -43,7 +43,8 @@ export function amountIn(cell: string): Amount | undefined {
 
 /** Accounting formats write zero as `$ -`, and whole amounts as `5,- €`. */
 function money(written: string, currency: string): Amount | undefined {
-  const amount = amountIn(written === '-' ? '0' : written.replace(/(?<=\d[.,])[-–]$/, '00'));
+  const amount: Amount | undefined =
+    numberCellIn(written) ?? amountIn(written === '-' ? '0' : written.replace(/(?<=\d[.,])[-–]$/, '00'));
   if (!amount || amount.unit || amount.currency || amount.measure) return undefined;
   return { digits: amount.digits, unit: '', currency, isParenthesized: amount.isParenthesized };
 }

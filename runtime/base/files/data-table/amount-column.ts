@@ -58,7 +58,7 @@ const POINT: DecimalMark = '.';
 const COMMA: DecimalMark = ',';
 
 const symbolOf = ({ currency, measure, unit }: Amount): string =>
-  currency?.normalize('NFKC') ?? measure?.replace(/^(year|yr|month|day|lb)$/, '$1s') ?? unit;
+  currency ?? measure?.replace(/^(year|yr|month|day|lb)$/, '$1s') ?? unit;
 
 /** Cells with a value, from all parts of a column. */
 function probesOf(cells: readonly string[]): string[] {

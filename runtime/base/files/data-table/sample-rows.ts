@@ -9,6 +9,9 @@ import { countRecurring } from './row-kinds.ts';
 /** The words of `SUMMARY` that mean a sum. */
 export const TOTAL = /total|sum|somme|gesamt|计/i;
 
+/** Rows that are searched for the block of a summary. */
+const MAX_DISTANCE = 20;
+
 /** @throws FileError */
 export function sampleRows(
   layout: TableLayout,
@@ -22,12 +25,17 @@ export function sampleRows(
   const categories = isNumeric.map((numeric, column) => categoriesIn(numeric ? [] : rows, column, isNumeric));
   const hasAmount = ({ cells }: PointRow): boolean =>
     !isEnumeration(cells) && cells.some((cell, i) => preview.isNumeric[i] && amountIn(cell));
+  const isOrdinary = ({ cells }: PointRow): boolean => !cells.some((cell) => SUMMARY.test(cell));
+  /** The nearest row above that is certainly a sample, or else the first one. */
+  function sampleNear(index: number): PointRow {
+    const above = rows.slice(Math.max(0, index - MAX_DISTANCE), index);
+    return above.findLast(isOrdinary) ?? rows.slice(0, MAX_DISTANCE).find(isOrdinary) ?? rows[index];
+  }
   function isSample(row: PointRow, index: number): boolean {
     if (isComplete(row)) return true;
     const cells = row.cells.map((cell, column) => (categories[column]?.has(cell) ? '' : cell));
     const word = cells.find((cell) => SUMMARY.test(cell));
-    const isSummary =
-      word !== undefined && (TOTAL.test(word) || !hasOwnWords(row, rows[index - 1] ?? rows[1] ?? row, isNumeric));
+    const isSummary = word !== undefined && (TOTAL.test(word) || !hasOwnWords(row, sampleNear(index), isNumeric));
     if (!isSummary && (hasNumber(row) || hasAmount(row) || countRecurring(preview, row) > 0)) return true;
     return isPoint({ ...row, cells }, isNumeric, layout, notes);
   }

@@ -74,9 +74,11 @@ function usualMarksIn(column: TableColumn): string[] {
   return [...new Set(column.cells.filter((cell, row) => cell !== '' && isMissing(row)))];
 }
 
-export function unlabelledWarnings(target: TableColumn, nRows: number, { missing }: Choice): Finding[] {
+export function unlabelledWarnings(target: TableColumn | undefined, nRows: number, { missing }: Choice): Finding[] {
   if (nRows === 0) return [];
-  const message = `${nRows === 1 ? '1 row has' : `${nRows} rows have`} no \`${target.name}\` and cannot be used for training`;
+  const subject = nRows === 1 ? '1 row has' : `${nRows} rows have`;
+  if (!target) return [leftOut(`${subject} no values and cannot be used for training`)];
+  const message = `${subject} no \`${target.name}\` and cannot be used for training`;
   const marks = missing ? [] : usualMarksIn(target);
   if (marks.length === 0) return [leftOut(message)];
   const hint = `${inCode(marks)} ${marks.length === 1 ? 'counts' : 'count'} as missing; to keep a class, list only the other marks in \`missing\``;

@@ -60,6 +60,11 @@ const TABLES: Readonly<Record<string, readonly [string, readonly number[], ...st
     [2000, 2, 2],
     LEFT_OUT,
   ],
+  'the average of a block on the fast path': [
+    `g,h,k,a,y / ${counted((i) => `${i < 1500 ? 'p,q' : 'r,s'},${'u'.repeat(50)},2,${i % 2}`, 2000)} / r,s,Mean,,1`,
+    [2000, 6, 2],
+    LEFT_OUT,
+  ],
   'a `Total` that is not the sum': ['g,a,y / u,1,0 / v,2,1 / Total,4,1', [3, 4, 2]],
   'an `Average` that is the mean only once': ['a,y / 1,p / 3,p / 2,Average / 7,Average', [4, 1, 2]],
   'names such as `# 3`': ['g,a,y / u,1,p / # 3,2,q / # checked, twice, today / u,3,q', [3, 3, 2]],

@@ -83,6 +83,11 @@ describe('the cells of a table', () => {
     assert.deepEqual([[...all.features], warnings], [[1.5, 2, 4], []]);
   });
 
+  it('give no sample without labels if all are missing', () => {
+    const { all, notes } = read('u,v / -,- / 1,2 / 3,', { labels: 'none' });
+    assert.deepEqual([all.nSamples, notes.length], [2, 1]);
+  });
+
   it('have the row numbers of a spreadsheet', () => {
     const table = 'Title /  / g,a,y / "u / #v",1,0.5 / # remark / u,2,1.5 / u,3, /  / Total,,2 / u,4,2.5 / u,5,3.5';
     assert.deepEqual(schemaOf({ ...choiceOf(table), judged: 2 }).testRows, [6, 11]);
