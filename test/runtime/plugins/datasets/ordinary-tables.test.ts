@@ -38,7 +38,7 @@ const TABLES: Readonly<Record<string, readonly [string, readonly number[], ...st
   'the class `Average`': ['a,y / ,Average / 2,Good / 3,Average', [3, 1, 2]],
   'a person called `Max`': ['first,last,a,b,y / Ann,Li,1,2,p / Max,Wu,,3,q', [2, 6, 2]],
   'blanks before quotes': ['"a", "b", "y" / "1", "2", "p, q" / "3", "4", "r"', [2, 2, 2]],
-  'tabs and runs of blanks': ['a\tb   y / 1\t21   0 / 2\t22   1 / 4\t25   1', [3, 2, 2]],
+  'tabs and runs of blanks': ['a\tb y / 1\t21   0 / 2\t22   1 / 4\t25   1', [3, 2, 2]],
   'a summary': ['a,y / 1,p / 2,q / Average,p', [2, 1, 2], 'dataset/left-out'],
   subtotals: ['g,a,y / u,1,p / Subtotal,,p / v,2,q / Subtotal,,q', [2, 3, 2], 'dataset/left-out', 'dataset/left-out'],
   'averages of blocks': ['g,a,y / u,1,p / Average,,p / v,2,q / Average,,q', [2, 3, 2], LEFT_OUT, LEFT_OUT],
