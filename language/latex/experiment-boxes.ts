@@ -101,6 +101,8 @@ export async function experimentBoxes(
     if (source) {
       const textOf = (param: string): string | undefined => {
         const argument = boxText?.argumentOf(param) ?? param;
+        const rule = descriptor?.category === 'optimizer' && descriptor.boxDefaults?.[argument];
+        if (rule && kind.args.get(argument)?.isDefault) return rule;
         return !boxText || isCovered(kind, argument, source.declaration, boxText)
           ? kind.args.get(argument)?.text
           : undefined;

@@ -27,6 +27,9 @@ export interface Action {
   applyInverse(g: number, from: Float64Array, at: number, to: Float64Array, toAt: number): void;
 }
 
+/** Writes the image of a point under one element of a group. */
+export type PointMap = (point: Float64Array, image: Float64Array) => void;
+
 export interface GroupDescriptor<P extends Params = Params> extends Descriptor<P> {
   readonly category: 'group';
   /** Symmetries that together generate the group; an empty list for the trivial group. */

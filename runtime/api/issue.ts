@@ -28,6 +28,8 @@ export interface IssueData {
   readonly unlinkedSwitch?: string;
   /** Whether a `train` line lacks `using`. */
   readonly lacksAlgorithm?: true;
+  /** Whether a sampler is given a loss instead of its density. */
+  readonly lacksPosterior?: true;
 }
 
 export interface Fix {

@@ -166,6 +166,8 @@ export interface SampleOracle {
 
 /** A model that is the density proportional to exp(-energy), for methods that draw samples while they learn. */
 export interface EnergyOracle {
+  /** For the axes of charts. */
+  readonly coordinateNames?: readonly string[];
   /** Energy of a point for the parameters `x`. */
   value(x: Float64Array, point: Float64Array): number;
   /** Writes the derivative of the energy with respect to the point to `out`. */

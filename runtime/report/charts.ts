@@ -40,6 +40,7 @@ import { incompleteRuns } from './incomplete-runs.ts';
 import { countMissing, withGaps } from './missing-values.ts';
 import type { Results } from './results.ts';
 import { NOTE_ON_ROUGH_LINE } from './rough-values.ts';
+import { readsUnranked } from './sampling.ts';
 import { chartsOfQuantities, withCommonAxis } from './several-quantities.ts';
 import { isCostUnderBudget } from './training-target.ts';
 import { withUnreached } from './unreached-marks.ts';
@@ -123,7 +124,10 @@ export function createChart(written: Chart, place: number, results: Results, exp
 function withoutBestCost(chart: Chart, experiment: Experiment, results: Results): Chart {
   const { best, value } = chart.args;
   const isAuto = best?.is === 'value' && best.value === 'auto';
-  if (!isAuto || value?.is !== 'figure' || !isCostUnderBudget(value.figure.expr, experiment, results)) return chart;
+  if (!isAuto || value?.is !== 'figure') return chart;
+  const { expr } = value.figure;
+  if (!isCostUnderBudget(expr, experiment, results) && !readsUnranked(results.quantities.resolve(expr), experiment))
+    return chart;
   return { ...chart, args: { ...chart.args, best: { is: 'value', value: 'none' } } };
 }
 

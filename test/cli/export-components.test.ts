@@ -62,6 +62,11 @@ const CASES = builtinCatalog.kinds
   });
 
 describe('components in algorithm boxes', () => {
+  it('names the rule that a default selects, instead of its placeholder', async () => {
+    assert.match(await boxOf(lineOf('svgd', 'svgd(0.1)')), /bandwidth\} = \\text\{median heuristic\}/);
+    assert.match(await boxOf(lineOf('svgd', 'svgd(0.1, bandwidth: 2)')), /bandwidth\} = \\text\{2\}/);
+  });
+
   // Most optimizers take only a schedule, and print it alike.
   const schedules = sampleGenerated(
     CASES.filter(({ name }) => name === 'schedule'),

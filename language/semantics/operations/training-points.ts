@@ -5,7 +5,7 @@ import type { Column, Train } from '../../../runtime/api/plan.ts';
 import type { TrainedParts } from '../../../runtime/training/methods/check-fit.ts';
 import type { StatedLength } from '../../../runtime/training/methods/training-usage.ts';
 import type * as ast from '../../generated/ast.ts';
-import { type Pick, type Varied, valueAt } from '../values/picks.ts';
+import { type Pick, picksOf, type Varied, valueAt } from '../values/picks.ts';
 import type { CheckedKind } from './findings-at-points.ts';
 
 export interface TrainingPoint {
@@ -23,6 +23,22 @@ export interface TrainingPoints {
   /** `undefined` if a kind is not known, or the point has an error. */
   at(pick: Pick): TrainingPoint | undefined;
 }
+
+/** Whether the problem is a density at the first points of the grid, as far as they are valid. */
+export function samplesDensity({ varied, names, at }: TrainingPoints): boolean {
+  let nChecked = 0;
+  let hasDensity = false;
+  for (const pick of picksOf(varied, names)) {
+    const problem = at(pick)?.parts.problem;
+    if (problem && problem.descriptor.facts(problem.values).role !== 'density') return false;
+    hasDensity ||= problem !== undefined;
+    if (++nChecked === MAX_CHECKED_POINTS) break;
+  }
+  return hasDensity;
+}
+
+/** More would delay a key press. */
+const MAX_CHECKED_POINTS = 16;
 
 /** The number of steps after which a run ends at the latest, if the line states it. */
 export function stepLimitAt({ stop }: Train, pick: Pick, columns: readonly Column[]): number | undefined {

@@ -24,7 +24,7 @@ import {
   X_LIMIT_PARAMS,
   Y_LIMIT_PARAMS,
 } from '../../charts/index.ts';
-import { contourModel } from './contour/contour-model.ts';
+import { contoursOfField } from './contour/contour-model.ts';
 import { LEVELS_PARAM } from './contour/params.ts';
 
 export const scatter = defineChart({
@@ -117,20 +117,8 @@ behind the points. Both axes then have the same scale.`,
       ...(over === 'contour' &&
         field && {
           ...(xScale === 'linear' && yScale === 'linear' && { isPlane: true }),
-          contours: contourModel(
-            {
-              xs: places(field.x, field.values[0]?.length ?? 0),
-              ys: places(field.y, field.values.length),
-              values: field.values,
-            },
-            { label: field.label, unit: '', scale: contourScale },
-            levels,
-          ),
+          contours: contoursOfField(field, contourScale, levels),
         }),
     };
   },
 });
-
-function places([from, to]: readonly [number, number], n: number): number[] {
-  return Array.from({ length: n }, (_, i) => (n === 1 ? from : from + ((to - from) * i) / (n - 1)));
-}

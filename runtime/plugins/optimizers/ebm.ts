@@ -21,6 +21,8 @@ grad E over the model\`. For every step of \`rule\`, the first mean is over \`ba
 Samplers are biased before they converge and with few particles, and so is the model. Compare the results with a run of \`rule\` alone,
 which uses exact gradients from a grid.
 
+**Your own samples** in the plane are learned by \`energyNetwork(kernelDensity(data))\`.
+
 **Contrastive SVGD**: \`sampler: svgd(.., trueSamples: n)\` lets true samples influence the particles.
 
 **Cost** of a step: \`sweeps\` steps of the sampler, and one derivative of E for each true sample and each particle.
@@ -99,6 +101,7 @@ optimizer steinContrast(rule: optimizer, lr: positive, bandwidth: positive, grou
       default: 0.1,
     },
   },
+  dataWrappers: ['energyNetwork', 'kernelDensity'],
   examples: [
     'ebm(rule: sgd(lr: 0.02), sampler: svgd(lr: 0.1, particles: 6), sweeps: 2, batch: 8)',
     'ebm(rule: adam(lr: 0.05), sampler: svgd(lr: 0.1, particles: 4, bandwidth: 0.5, trueSamples: 3), sweeps: 2, batch: 8)',

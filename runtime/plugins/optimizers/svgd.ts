@@ -34,11 +34,17 @@ the plain method. For \`rotations\` the means are closed forms in Bessel functio
 distance r by about \`h / (r sqrt(2 pi))\`. Steps can be longer by the inverse factor.
 
 **Wrong groups** If the group is not a symmetry of the density, the equivariant kernel samples another density. The editor warns about
-this.
+this. For \`posterior\` and \`kernelDensity\`, it tests the group on the density.
 
 **bandwidth: 0** is the median heuristic at every step, \`h^2 = med / (2 log(N + 1))\`, with N points including images, and med the median
 of their squared distances, computed from at most 200 particles. For \`rotations\`, whose images are circles, the points are the
 particles, and distances those between the circles.
+
+**wide: true** omits the divisor: \`h^2 = med\`. The default kernel shrinks the sample as the dimension grows, to about 40 % of the true standard
+deviations for a logistic regression with 31 weights. The wide kernel keeps them there, with a tenth of the step size. It is worse for
+separated modes.
+
+**Your own density** is \`posterior(problem)\`, for a written loss or a model of a table.
 
 **trueSamples** With exact samples of the density, drawn again at every step, the method is contrastive SVGD: they influence the
 particles but do not move. The density must have exact samples.
@@ -57,6 +63,7 @@ optimizer steinImages(lr: positive, bandwidth: positive, group: group = trivial)
   let k     = exp(-sum(apart ^ 2, over: rows) / (2 * bandwidth ^ 2))
   x = x + lr * mean(mean(k * (score + apart / bandwidth ^ 2), over: columns), over: workers)
 }`,
+  boxDefaults: { bandwidth: 'median heuristic' },
   writtenDifferences: [
     {
       in: 'weights',
@@ -122,7 +129,14 @@ optimizer steinImages(lr: positive, bandwidth: positive, group: group = trivial)
         'only the particles. With the equivariant kernel, the copies form the sample.',
       default: false,
     },
+    wide: {
+      kind: 'boolean',
+      optional: true,
+      isAdded: true,
+      doc: 'Whether the median heuristic uses `h^2 = med`, which keeps the spread of the particles in many dimensions; `false` by default. It needs a smaller `lr`.',
+    },
   },
+  dataWrappers: ['kernelDensity'],
   examples: [
     'svgd(lr: 0.1)',
     'svgd(lr: 0.02, particles: 10, group: cyclic(2), bandwidth: 0.2, images: true)',
@@ -144,13 +158,15 @@ optimizer steinImages(lr: positive, bandwidth: positive, group: group = trivial)
     },
   ],
   check: ({ kernel, group }) => checkIgnored(kernel, group),
-  unused: ({ group }) =>
-    unusedIf(
+  unused: ({ group, bandwidth }) => [
+    ...unusedIf(bandwidth > 0, ['wide'], '`bandwidth` replaces the median heuristic', 'remove one of them'),
+    ...unusedIf(
       group.descriptor.size(group.values) === 1,
       ['kernel', 'images'],
       'there is no symmetry group',
       'add one, such as `group: cyclic(4)`',
     ),
+  ],
   facts: ({ lr, particles, trueSamples, kernel, group }) => ({
     effectiveStep: lr,
     stepWork: ({ dimension }, _, gradientWork) => {

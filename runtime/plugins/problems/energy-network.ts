@@ -1,6 +1,7 @@
 /**
  * An energy-based model with a small network, which is invariant under a group because it is averaged over the group.
  */
+
 import type { BoundKind } from '../../api/descriptor.ts';
 import type { GroupDescriptor, Symmetry } from '../../api/group.ts';
 import { defineProblem } from '../../api/problem.ts';
@@ -14,6 +15,8 @@ import {
   sharesOf,
 } from '../../training/index.ts';
 import { createEnergy } from './energy-network/energy.ts';
+import { normalDivergenceOf } from './energy-network/normal-divergence.ts';
+import { notesOnTarget } from './energy-network/target-notes.ts';
 import { likelihoodOf } from './shared/likelihood.ts';
 
 /** Multiplications per neuron and point, with derivative; a hyperbolic tangent counts as ten. */
@@ -32,6 +35,8 @@ parameters are w, b and v, four numbers per neuron.
 \`loss\` and the gradient that optimizers get are sums over a grid and need no sampler. With \`ebm\`, the gradient is the difference of the
 means over true samples and over particles, as in the paper.
 
+**Your own samples** are a target as \`kernelDensity(data)\`. For standardized columns, use a \`base\` of about 1.2.
+
 **Difference from the paper** The network of the paper is \`log(1 + net^2)\` of invariant features with two hidden layers.
 
 **Available to optimizers**: the energy, and samples from the target density.
@@ -46,7 +51,7 @@ means over true samples and over particles, as in the paper.
     },
   ],
   params: {
-    of: { ...DENSITY_PARAM, suggestions: ['gaussianMixture', 'circles'] },
+    of: { ...DENSITY_PARAM, suggestions: ['gaussianMixture', 'circles', 'kernelDensity(blobs)'] },
     hidden: { kind: 'count', min: 1, max: 10_000, doc: 'Neurons of the hidden layer.', default: 16 },
     group: {
       kind: 'kind',
@@ -62,6 +67,7 @@ means over true samples and over particles, as in the paper.
     },
     grid: GRID_PARAM,
   },
+  dataWrappers: ['kernelDensity'],
   examples: [
     'energyNetwork(gaussianMixture, hidden: 3, grid: 12)',
     'energyNetwork(gaussianMixture, hidden: 2, group: cyclic(4), grid: 12)',
@@ -81,8 +87,14 @@ means over true samples and over particles, as in the paper.
       fold: 'last',
       doc: 'Kullback-Leibler divergence from the target density to the model, in nats; 0 for a perfect model.',
     },
+    {
+      name: 'normalDivergence',
+      unit: '',
+      fold: 'last',
+      doc: 'The divergence of the normal density with the mean and covariance of the target, to compare with. No value if the grid is too coarse for a covariance.',
+    },
   ],
-  check: ({ of }) => checkDensity('energyNetwork', of),
+  check: ({ of, group }) => checkDensity('energyNetwork', of, group),
   facts: ({ of, hidden, group, grid }) => {
     const perPoint = PER_NEURON * hidden * group.descriptor.size(group.values);
     return {
@@ -99,6 +111,7 @@ means over true samples and over particles, as in the paper.
       ...createEnergy(hidden, base, group.descriptor.action(group.values, 2)),
       draw: density.draw,
       startPoint: density.start,
+      coordinateNames: density.coordinateNames,
     };
     const shares = sharesOf(density, grid, REACH * base);
     const { points } = shares;
@@ -109,6 +122,7 @@ means over true samples and over particles, as in the paper.
       },
     };
     const likelihood = likelihoodOf(onGrid, shares);
+    const normalDivergence = normalDivergenceOf(shares);
     return {
       dimension: 4 * hidden,
       energy,
@@ -122,10 +136,11 @@ means over true samples and over particles, as in the paper.
           x[4 * j + 3] *= 0.1;
         }
       },
+      ...(density.isOfData && { densityNotes: () => notesOnTarget(shares, base) }),
       gradient: (x, out) => likelihood.gradient(x, out),
       measure(x) {
         const divergence = likelihood.divergence(x);
-        return { loss: divergence + likelihood.entropy, divergence };
+        return { loss: divergence + likelihood.entropy, divergence, normalDivergence };
       },
     };
   },

@@ -36,10 +36,11 @@ same mean under the model, also summed over the grid; with \`ebm\`, a sampler es
     },
   ],
   params: {
-    of: { ...DENSITY_PARAM, suggestions: ['gaussianMixture', 'circles'] },
+    of: { ...DENSITY_PARAM, suggestions: ['gaussianMixture', 'circles', 'kernelDensity(blobs)'] },
     start: { kind: 'positive', doc: 'Initial value of theta; its true value is 1.', default: 0.5 },
     grid: GRID_PARAM,
   },
+  dataWrappers: ['kernelDensity'],
   examples: ['scaledEnergy(gaussianMixture, grid: 16)', 'scaledEnergy(circles(2), start: 2, grid: 16)'],
   metrics: [
     {

@@ -9,7 +9,7 @@ import { extent } from '../../base/numbers/extent.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
 import { withCommas } from '../../base/units/format.ts';
 import { hasChartOverSteps } from '../chart-samples.ts';
-import type { Comparison } from '../comparison/compare.ts';
+import { type Comparison, TEST_ACCURACY } from '../comparison/compare.ts';
 import { describeComparison, describeStandings, subjectOf } from '../comparison/sentences/describe.ts';
 import { shortfallClauses, when } from '../comparison/sentences/one-ranking.ts';
 import { goalText, valueTexts, withCaveat } from '../comparison/sentences/phrases.ts';
@@ -20,8 +20,10 @@ import type { Results } from '../results.ts';
 import { shownAsOf } from '../shown-units.ts';
 import { valueAtProgress } from '../statistics/curves.ts';
 import { drawnTarget, hasCondition, limitsOf, type Target, targetOf } from '../training-target.ts';
+import { divergenceSentence } from './divergence-sentence.ts';
 import type { Finding } from './finding.ts';
 import { risenLoss } from './risen-loss.ts';
+import { samplerSentences } from './sampler-answer.ts';
 import { counted, quoted, rounded } from './words.ts';
 
 interface Training {
@@ -51,10 +53,13 @@ export function trainingAnswer(
   }
   const drawn = { ...training, target: shown(drawnTarget(experiment) ?? training.target) };
   if (finding.statement) return composeAnswer([...problems, finding.statement], { isWarning });
-  if (results.grid.nPoints > 1) return composeAnswer([...problems, ...lastValues(drawn, finding)], { isWarning });
+  const estimates = finding.comparison ? [] : samplerSentences(drawn.target.metric, results, points);
+  if (estimates.length > 0) return composeAnswer([...problems, ...estimates], { isWarning });
+  const fit = experiment.charts.length === 0 && divergenceSentence(results, points);
+  if (results.grid.nPoints > 1) return composeAnswer([...problems, ...lastValues(drawn, finding), fit], { isWarning });
   const caveat = finding.comparison?.main.caveat;
   const single = singleRun(drawn);
-  if (!risen || !single) return composeAnswer([...problems, single && withCaveat(single, caveat)], { isWarning });
+  if (!risen || !single) return composeAnswer([...problems, single && withCaveat(single, caveat), fit], { isWarning });
   return composeAnswer([divergence(training), withCaveat(risen, caveat), besideRise(risen, single, drawn.target)], {
     isWarning,
   });
@@ -186,7 +191,8 @@ function lastValues(training: Training, { comparison, isOfChart }: Finding): rea
     const text = `The ${metric} ends ${from === to ? `at ${to}` : `between ${from} and ${to}`}.`;
     return [answerNote(LAST_VALUES, text, { metric, value: all[0].value })];
   }
-  const final = [comparison.main, ...comparison.others].find(({ criterion }) => criterion.form === 'final');
+  const others = comparison.others.filter(({ criterion }) => criterion.quantity.label !== TEST_ACCURACY);
+  const final = [comparison.main, ...others].find(({ criterion }) => criterion.form === 'final');
   if (!final) return verdict;
   const isOfFinal = ({ data }: Note): boolean => data?.subject === subjectOf(final);
   const untold = verdict.some(isOfFinal) ? undefined : describeStandings(final);

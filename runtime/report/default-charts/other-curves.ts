@@ -8,6 +8,7 @@ import { figuresIn } from '../../base/expr/chart-figures.ts';
 import { metricFigure } from '../comparison/study.ts';
 import { changingMetrics } from '../point-charts.ts';
 import { collectResults, type Results } from '../results.ts';
+import { isSampling } from '../sampling.ts';
 import { selectSamples } from '../statistics/curves.ts';
 import { shownMetrics } from '../visible-metrics.ts';
 import { curveChart } from './curve-chart.ts';
@@ -28,7 +29,8 @@ export interface DrawnRuns {
 }
 
 export function otherCurves(charts: readonly ChartModel[], drawn: DrawnRuns): readonly SeriesChartModel[] {
-  const [first] = charts;
+  // The default curves of a sampler follow its particles.
+  const first = charts[isSampling(drawn.experiment) && charts[0]?.kind === 'scatter' && charts[0].isDefault ? 1 : 0];
   if (first?.kind !== 'line' || first.draw !== 'curves') return [];
   const { experiment, results } = drawn;
   const names = namesOfSeries(first);

@@ -1,10 +1,12 @@
 /** What the record of a metric says about its direction, and whether it is a cost that grows during a run. */
+
 import { isOperation } from '../../api/operations.ts';
 import { OPTIONAL_METRICS } from '../../api/optional-metrics.ts';
 import type { Experiment, MetricTraits } from '../../api/plan.ts';
 import type { MetricInfo } from '../../api/run.ts';
 import { PAYLOAD_METRICS, TEAM_METRICS, TIME_METRICS, TRAINING_METRICS } from '../../api/training.ts';
 import { goalOf } from '../../charts/drawing/metric-goal.ts';
+import { isUnranked } from '../sampling.ts';
 
 export const OF_TRAINING: readonly MetricInfo[] = [
   ...TRAINING_METRICS,
@@ -15,6 +17,7 @@ export const OF_TRAINING: readonly MetricInfo[] = [
 ];
 
 export function traitsOf(name: string, experiment: Experiment): MetricTraits {
+  if (isUnranked(name, experiment)) return {};
   const { traits } = experiment;
   if (!traits) return migratedTraits(name, experiment);
   return Object.hasOwn(traits, name) ? traits[name] : {};

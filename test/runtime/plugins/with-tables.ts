@@ -9,14 +9,19 @@ import { createReport } from '../../../runtime/report/create-report.ts';
 export function withTables(files: Readonly<Record<string, string>>) {
   const analyzer = createAnalyzer(builtinCatalog, async (uri) => files[uri.slice(uri.lastIndexOf('/') + 1)]);
   const analyze = (text: string) => analyzer(text, 'file:///a.syncline');
+  async function run(text: string) {
+    const { planned, issues } = await analyze(text);
+    assert.ok(planned, issues[0]?.message);
+    const [experiment] = planned.plan.experiments;
+    return { experiment, records: [...runExperiment(experiment, builtinCatalog)] };
+  }
   return {
     issuesOf: async (text: string) => (await analyze(text)).issues,
     /** The report of the first experiment. */
     async reportOf(text: string) {
-      const { planned, issues } = await analyze(text);
-      assert.ok(planned, issues[0]?.message);
-      const [experiment] = planned.plan.experiments;
-      return createReport(experiment, [...runExperiment(experiment, builtinCatalog)]);
+      const { experiment, records } = await run(text);
+      return createReport(experiment, records);
     },
+    runsOf: async (text: string) => (await run(text)).records.filter((record) => record.type === 'summary'),
   };
 }

@@ -1,6 +1,8 @@
 /** Computes contour lines of values on a grid by marching squares (d3-contour), in the coordinates of the axes. */
+
 import { contours } from 'd3-contour';
 import type { ChartModelAxis, ContourModel } from '../../../api/report.ts';
+import type { Field } from '../../../api/run.ts';
 import { equalWithinRounding } from '../../../charts/index.ts';
 
 export interface HeightGrid {
@@ -47,6 +49,19 @@ export function contourModel({ xs, ys, values }: HeightGrid, value: ChartModelAx
     };
   });
   return { value, levels: levels.filter(({ rings }) => rings.length > 0) };
+}
+
+export function contoursOfField(
+  { label, x, y, values }: Field,
+  scale: ChartModelAxis['scale'],
+  nLevels: number,
+): ContourModel {
+  const grid = { xs: evenPlaces(x, values[0]?.length ?? 0), ys: evenPlaces(y, values.length), values };
+  return contourModel(grid, { label, unit: '', scale }, nLevels);
+}
+
+function evenPlaces([from, to]: readonly [number, number], n: number): number[] {
+  return Array.from({ length: n }, (_, i) => (n === 1 ? from : from + ((to - from) * i) / (n - 1)));
 }
 
 /**

@@ -14,6 +14,7 @@ export interface KernelValues {
   readonly group: BoundKind<GroupDescriptor>;
   /** 0 selects the median heuristic. */
   readonly bandwidth: number;
+  readonly wide?: boolean;
 }
 
 /**
@@ -21,7 +22,7 @@ export interface KernelValues {
  * trueSamples) x dimension numbers, particles first.
  */
 export function createDirections(
-  { particles, trueSamples, kernel, group, bandwidth }: KernelValues,
+  { particles, trueSamples, kernel, group, bandwidth, wide }: KernelValues,
   action: Action,
   dimension: number,
 ): (sources: Float64Array, scores: Float64Array, out: Float64Array) => number {
@@ -34,7 +35,7 @@ export function createDirections(
   else if (isCircle) interact = rotationKernel(kernel, cast);
   else interact = kernel === 'equivariant' ? equivariantKernel(cast) : invariantKernel(cast);
   const between = kernel === 'plain' ? trivialPartOf(action) : isCircle ? 'circles' : action;
-  const median = bandwidth === 0 ? medianBandwidth(particles, dimension, between) : null;
+  const median = bandwidth === 0 ? medianBandwidth(particles, dimension, between, 1, wide) : null;
   return (sources, scores, out) => {
     const h = median ? median(sources) : bandwidth;
     interact(sources, scores, h, out);

@@ -1,7 +1,7 @@
 /** Compares stored runs of one point each. What changed between them is one more `vary` line. */
 import type { Criterion } from '../../../api/comparison.ts';
 import { pointsOfReport } from '../../../charts/tables/seed-means.ts';
-import { type Comparison, compare, type Measure, otherLosses } from '../compare.ts';
+import { type Comparison, compare, isTrainingLoss, type Measure, otherLosses, TEST_ACCURACY } from '../compare.ts';
 import type { Field } from '../field.ts';
 import { changesWork, partAt, roleOf } from '../roles.ts';
 import { criterionOfColumn, type StoredRun, scoreOfPoint, totalCriterion } from './stored-run.ts';
@@ -26,7 +26,9 @@ export function compareSinglePoints(runs: readonly StoredRun[], criterion: Crite
   const others = (isFinal ? otherLosses(criterion.quantity.label) : [])
     .flatMap((name) => criterionOfColumn(runs, name) ?? [])
     .map((column) => measureOf({ ...column, form: 'final' }));
-  return compare(fieldOf(runs), { main: measureOf(criterion), progress, others });
+  const tested = isTrainingLoss(criterion.quantity.label) ? criterionOfColumn(runs, TEST_ACCURACY) : undefined;
+  const testAccuracy = tested && measureOf({ ...tested, form: 'final' });
+  return compare(fieldOf(runs), { main: measureOf(criterion), progress, others, testAccuracy });
 }
 
 function fieldOf(runs: readonly StoredRun[]): Field {

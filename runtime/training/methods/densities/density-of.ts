@@ -1,11 +1,13 @@
 /** A density of the plane as the target of a model: its log-density, gradient and exact samples, and a window that contains it. */
+
 import type { BoundKind, Params } from '../../../api/descriptor.ts';
-import type { Symmetry } from '../../../api/group.ts';
+import type { GroupDescriptor, Symmetry } from '../../../api/group.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type { ProblemDescriptor, ProblemFacts } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import { createStream } from '../../../base/random/random-stream.ts';
 import { writeMeasured } from '../measured-figures.ts';
+import { testGroups } from './test-groups.ts';
 
 export const DENSITY_PARAM = {
   kind: 'kind',
@@ -22,6 +24,9 @@ export const GRID_PARAM = {
 } as const satisfies Params[string];
 
 export interface Density {
+  /** Whether it is estimated from a data set. */
+  readonly isOfData?: boolean;
+  readonly coordinateNames?: readonly string[];
   logDensity(point: Float64Array): number;
   /** Writes the gradient of the negative log-density to `out`. */
   slope(point: Float64Array, out: Float64Array): void;
@@ -36,7 +41,10 @@ export function densityOf({ descriptor, values }: Bound, random: RandomStream): 
   const { metrics } = descriptor;
   const heights = metrics.findIndex(({ name }) => name === 'logDensity');
   const figures = new Float64Array(metrics.length);
+  const model = problem.model?.();
   return {
+    isOfData: model?.data !== undefined,
+    coordinateNames: model?.names,
     logDensity(point) {
       const at = { step: 0, flowTime: 0, rows: point, nRows: 1 };
       writeMeasured(problem.measure(point, at, figures), metrics, figures);
@@ -55,7 +63,8 @@ export function modelledFacts({ dimension }: ProblemFacts, symmetries: readonly 
 
 export const densityFacts = ({ descriptor, values }: Bound): ProblemFacts => descriptor.facts(values);
 
-export function checkDensity(problem: string, density: Bound): readonly Finding[] {
+/** `group` is the symmetry that the model assumes. */
+export function checkDensity(problem: string, density: Bound, group?: BoundKind<GroupDescriptor>): readonly Finding[] {
   const { role, dimension, offers = [] } = densityFacts(density);
   const found =
     role !== 'density'
@@ -63,12 +72,16 @@ export function checkDensity(problem: string, density: Bound): readonly Finding[
       : dimension !== 2
         ? `which has ${dimension} coordinates`
         : 'which has no exact samples';
-  if (role === 'density' && dimension === 2 && offers.includes('samples')) return [];
+  if (role === 'density' && dimension === 2 && offers.includes('samples')) {
+    return group ? testGroups(density, { group }).findings : [];
+  }
   return [
     {
       code: 'problem/data',
       message: `\`${problem}\` needs a two-dimensional density with exact samples, found \`${density.label}\`, ${found}`,
-      hint: 'choose another density',
+      hint: offers.includes('samples')
+        ? 'choose another density, or select two columns of a table with `features`'
+        : 'choose another density, such as `kernelDensity(data)` for your own samples',
       param: 'of',
     },
   ];

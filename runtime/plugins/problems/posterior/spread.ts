@@ -1,0 +1,61 @@
+/** Tests the width of a sample without knowing the truth, by Stein's identity: E[(x - mean) * gradient] = 1 in each coordinate. */
+import type { Note } from '../../../api/note.ts';
+import { formatQuantity } from '../../../base/index.ts';
+
+const TOLERANCE = 0.5;
+const STANDARD_ERRORS = 3;
+
+/** Writes the gradient of the negative log-density. */
+type Gradient = (x: Float64Array, out: Float64Array) => void;
+
+interface Spread {
+  readonly ratio: number;
+  readonly standardError: number;
+}
+
+export const meanParticle = (particles: readonly Float64Array[]): Float64Array =>
+  particles[0].map((_, j) => particles.reduce((sum, x) => sum + x[j], 0) / particles.length);
+
+export function spreadOf(particles: readonly Float64Array[], gradientAt: Gradient): Spread {
+  const n = particles.length;
+  const mean = meanParticle(particles);
+  const gradient = new Float64Array(mean.length);
+  const terms = particles.map((x) => {
+    gradientAt(x, gradient);
+    return gradient.reduce((sum, slope, j) => sum + slope * (x[j] - mean[j]), 0) / mean.length;
+  });
+  const ratio = terms.reduce((sum, term) => sum + term, 0) / n;
+  const variance = terms.reduce((sum, term) => sum + (term - ratio) ** 2, 0) / (n - 1);
+  // A sample that is narrow by chance also underestimates its error, so the variance under a normal density is a floor.
+  return { ratio, standardError: Math.sqrt(Math.max(variance * studentFactor(n) ** 2, 2 / mean.length) / n) };
+}
+
+/** Below 30 particles: the quantile of Student's t at three standard errors, divided by 3, by its Cornish-Fisher expansion. */
+const studentFactor = (n: number): number => (n < 30 ? 1 + 2.5 / (n - 1) + 5.75 / (n - 1) ** 2 : 1);
+
+export function notesOnSpread(particles: readonly Float64Array[], gradientAt: Gradient): readonly Note[] {
+  if (particles.length === 0) return [];
+  if (particles.length === 1) return [ONE_PARTICLE];
+  const { ratio, standardError } = spreadOf(particles, gradientAt);
+  const isNarrow = ratio < 1;
+  // Centering lowers the expected ratio of n exact draws by 1 / n.
+  const gap = isNarrow ? 1 - 1 / particles.length - ratio : ratio - 1;
+  if (!(Math.abs(ratio - 1) > TOLERANCE && gap > STANDARD_ERRORS * standardError)) return [];
+  const advice = isNarrow
+    ? 'too concentrated; try more steps, or `wide: true` in `svgd` with a smaller step size'
+    : 'too dispersed; try a smaller step size if the run is unstable, or else more steps';
+  return [
+    {
+      code: isNarrow ? 'posterior/narrow' : 'posterior/wide',
+      role: 'warning',
+      text: `the spread ratio is ${formatQuantity(ratio, '', 2)} instead of 1, so the particles are ${advice}`,
+      data: { ratio, severity: gap },
+    },
+  ];
+}
+
+const ONE_PARTICLE: Note = {
+  code: 'posterior/one-particle',
+  role: 'warning',
+  text: 'a single particle has no spread; a written sampler has one per worker if it calls `gradientAt(x)`, as with `across workers(50)`',
+};

@@ -1,0 +1,126 @@
+/** The answer of samplers without a known truth: what they estimate, and no winner. */
+
+import type { Note } from '../../api/note.ts';
+import type { Answer } from '../../api/report.ts';
+import type { SampleMoments } from '../../api/run.ts';
+import { sentencesOf } from '../../base/notes/answer.ts';
+import { answerNote, descriptionNote } from '../../base/notes/note.ts';
+import { extent } from '../../base/numbers/extent.ts';
+import { sampleMean } from '../../base/numbers/sample-mean.ts';
+import { andList } from '../../base/text/and-list.ts';
+import type { Study } from '../comparison/study.ts';
+import { MOST_LINES } from '../default-charts/draws-courses.ts';
+import { type FinishedPoint, meanOf } from '../finished-points.ts';
+import { namesOfPoints } from '../looks/point-names.ts';
+import type { Results } from '../results.ts';
+import { counted, quoted, rounded } from './words.ts';
+
+/** Limits of the first sentence. The notes have the rest. */
+const MAX_POINTS = 3;
+const MAX_ESTIMATES = 4;
+
+const ESTIMATES = 'sampling/estimates';
+const SPREAD_RATIO = 'spreadRatio';
+
+interface Sample extends FinishedPoint, SampleMoments {
+  readonly name: string;
+}
+
+/** Empty if no point has moments. `metric` is the first one of the problem. */
+export function samplerSentences(metric: string, results: Results, points: readonly FinishedPoint[]): readonly Note[] {
+  const samples = samplesOf(results, points);
+  if (samples.length === 0) return [];
+  const values = metricClause(metric, samples);
+  const verdict =
+    results.grid.nPoints > 1
+      ? `Without a known truth, there is no winner${values && `; the ${values}`}.`
+      : values && `The ${values}.`;
+  return [
+    answerNote(ESTIMATES, estimatesSentence(samples, results)),
+    ...(verdict ? [answerNote('sampling/unranked', verdict, { continuesAnswer: true })] : []),
+  ];
+}
+
+/** The mean and the standard deviation of each weight, at each point of a small sweep. A posterior has them with any answer. */
+export function notesOnMoments(
+  { experiment, results }: Study,
+  points: readonly FinishedPoint[],
+  answer: Answer | undefined,
+): readonly Note[] {
+  const hasEstimates = sentencesOf(answer).some(({ code }) => code === ESTIMATES);
+  const isWanted = hasEstimates
+    ? !fitsInSentence(points)
+    : experiment.metrics.some(({ name }) => name === SPREAD_RATIO);
+  if (!isWanted || results.grid.nPoints > MOST_LINES) return [];
+  return samplesOf(results, points).map(({ name, weights, dimension, nParticles }) => {
+    const rest = dimension > weights.length ? `, and ${counted(dimension - weights.length, 'more weight')}` : '';
+    const head = `mean ± standard deviation of ${counted(nParticles, 'particle')}${name && ` with ${name}`}`;
+    return descriptionNote(
+      'sampling/moments',
+      `${head} (${seedsText(results)}): ${weights.map(estimateText).join(', ')}${rest}`,
+    );
+  });
+}
+
+/** Whether the first sentence has all that `notesOnMoments` would say. */
+const fitsInSentence = (points: readonly FinishedPoint[]): boolean =>
+  points.length <= MAX_POINTS &&
+  points.every(({ runs }) => (runs[0].moments?.dimension ?? 0) * points.length <= MAX_ESTIMATES);
+
+/** Means over the seeds. A point with a diverged seed has none. */
+function samplesOf(results: Results, points: readonly FinishedPoint[]): readonly Sample[] {
+  const complete = points.filter(({ runs }) => runs.every(({ moments }) => moments));
+  if (complete.length === 0) return [];
+  const names = namesOfPoints(complete, results);
+  return complete.map((point, i) => {
+    const all = point.runs.flatMap(({ moments }) => moments ?? []);
+    const weights = all[0].weights.map(({ name }, j) => ({
+      name,
+      mean: sampleMean(all.map((run) => run.weights[j].mean)),
+      deviation: sampleMean(all.map((run) => run.weights[j].deviation)),
+    }));
+    return { ...point, ...all[0], weights, name: names[i] && quoted(names[i]) };
+  });
+}
+
+const seedsText = ({ nRepeats }: Results): string => (nRepeats > 1 ? `averaged over ${nRepeats} seeds` : 'one seed');
+
+function estimatesSentence(samples: readonly Sample[], results: Results): string {
+  if (samples.length > MAX_POINTS) {
+    const firsts = samples.map(({ weights }) => weights[0]);
+    const name = firsts.every((one) => one.name === firsts[0].name) ? quoted(firsts[0].name) : 'the first weight';
+    const means = rangeText(firsts.map(({ mean }) => mean));
+    const deviations = rangeText(firsts.map(({ deviation }) => deviation));
+    return `Over ${counted(samples.length, 'point')}, the mean of ${name} is ${means}, and its standard deviation ${deviations} (${seedsText(results)}).`;
+  }
+  const nShown = Math.floor(MAX_ESTIMATES / samples.length);
+  const clauses = samples.map(
+    ({ name, weights, nParticles }) =>
+      `${name || `The sample of ${counted(nParticles, 'particle')}`} gives ${andList(weights.slice(0, nShown).map(estimateText))}`,
+  );
+  const rest = fitsInSentence(samples) ? '' : '; the notes have the other weights';
+  return `${clauses.join('; ')} (mean ± standard deviation, ${seedsText(results)}${rest}).`;
+}
+
+/** Both numbers end at the second digit of the deviation, or at the third if it begins with 1 or 2. */
+function estimateText({ name, mean, deviation }: SampleMoments['weights'][number]): string {
+  const decimals = Math.max(0, 1 - Math.floor(Math.log10(deviation / 3)));
+  const isPlain = decimals <= 6 && Math.abs(mean) + deviation < 1e6;
+  const text = (value: number): string =>
+    isPlain ? Number(value.toFixed(decimals)).toFixed(decimals) : rounded(value);
+  return `${quoted(name)} = ${text(mean)} ± ${text(deviation)}`;
+}
+
+function rangeText(values: readonly number[]): string {
+  const [from, to] = extent(values).map((value) => rounded(value));
+  return from === to ? to : `between ${from} and ${to}`;
+}
+
+/** Empty unless all samples have a value. */
+function metricClause(metric: string, samples: readonly Sample[]): string {
+  const values = samples.flatMap((sample) => meanOf(sample, metric) ?? []);
+  if (values.length < samples.length) return '';
+  const each = samples.map(({ name }, i) => `${rounded(values[i])}${name && ` with ${name}`}`);
+  const reference = metric === SPREAD_RATIO ? ', where exact samples have about 1' : '';
+  return `${metric} is ${samples.length > MAX_POINTS ? rangeText(values) : andList(each)}${reference}`;
+}
