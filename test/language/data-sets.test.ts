@@ -36,6 +36,12 @@ describe('the data of a training', () => {
       problem p = principalComponent(kernelFeatures(table))
     `));
 
+  it('get a warning of mixed currencies', () =>
+    expectIssues(`
+      problem a = softmaxRegression(fromCsv("./currencies.csv"))
+                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning dataset/amounts mixes \`$\` and \`€\`
+    `));
+
   it('can lack labels, unless the problem needs them', () =>
     expectIssues(`
       let points = fromCsv("./xyz.csv", labels: none)

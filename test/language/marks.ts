@@ -35,6 +35,7 @@ const NEIGHBOURS: Readonly<Record<string, string>> = {
   'memory:/partly.csv': 'rank,time [ms]\n0,10\n1,\n2,12\n',
   'memory:/holes.csv': 'size,class\n1,a\n2,\n3,b\n',
   'memory:/same.csv': 'size,class\n1,a\n2,a\n',
+  'memory:/currencies.csv': 'price,y\n$5,p\n€6,q\n',
   'memory:/headless.csv': '1.5,2.5,a\n2.5,1.5,b\n0.5,3.5,a\n4.5,0.5,b\n',
   'memory:/rents.csv': `Id,area,rent\n${Array.from({ length: 30 }, (_, i) => `${i + 1},${i % 7},${500.5 + (i % 7)}\n`).join('')}`,
   'memory:/xyz.csv': 'x,y,z\n1,0,a\n2,1,b\n',

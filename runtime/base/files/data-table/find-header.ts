@@ -3,7 +3,7 @@ import { lengthOf, type TableRow } from '../parse-rows.ts';
 import { areUnits, bare, type TableLayout } from '../table-layout.ts';
 import { isErrorCell, isMissing, numberCellIn } from '../table-numbers.ts';
 import type { PointRow } from '../table-points.ts';
-import { rowWithNames } from './named-header.ts';
+import { commentWithNames, rowWithNames } from './named-header.ts';
 import { hasNumber, type Preview } from './preview.ts';
 import {
   countFilled,
@@ -36,7 +36,9 @@ export function findHeader(preview: Preview, hasHeader: boolean | undefined, kno
   const first = firstRow(preview);
   if (hasHeader === false) return numberedColumns(preview, first);
   const guessed = rowOfNames(preview);
-  const names = rowWithNames(preview, knownNames, guessed ?? first) ?? guessed;
+  const names =
+    rowWithNames(preview, knownNames, guessed ?? first) ??
+    (guessed && (commentWithNames(preview, knownNames, guessed) ?? guessed));
   if (names) return headerAt(preview, names, guessed);
   const { isHeader, isCertain } = judgeFirstRow(preview, first);
   const comment = comments.findLast(({ line, cells }) => line < first.line && cells.length === widthOf(rows));
@@ -68,7 +70,11 @@ function rowOfNames(preview: Preview): PointRow | undefined {
     if (names && (areUnits(row.cells, names.cells) || (!isTitle(preview, names) && isTypeRow(preview, row)))) continue;
     const isFirst = !isBelowSample && (!names || lengthOf(names.cells) < lengthOf(row.cells));
     const isDistinct = new Set(row.cells).size > 1 && countRecurring(preview, row) === 0;
-    if (isFirst || (isDistinct && lengthOf(row.cells) >= widthOf(rows.slice(index)))) names = row;
+    // A word such as `free` above amounts is a value.
+    const isAboveNumbers = wordColumns(row).some(
+      (column) => preview.isNumeric[column] && rows.some(({ cells }) => numberCellIn(cells[column] ?? '')),
+    );
+    if (isFirst || (isDistinct && isAboveNumbers && lengthOf(row.cells) >= widthOf(rows.slice(index)))) names = row;
   }
   return names;
 }
@@ -87,6 +93,9 @@ function judgeFirstRow(preview: Preview, row: PointRow): { readonly isHeader: bo
   return { isHeader: 2 * nRecurring < nWords, isCertain: nWords > 0 && nRecurring === 0 };
 }
 
+/** Orange writes the roles of the columns below their types. */
+const ROLE = /^(?:|class|meta|ignore|weight)$/;
+
 /** Includes the units, types and further names below the header. These end with `lastNames`, or later. */
 function headerAt(preview: Preview, { line: start, cells: head }: TableRow, lastNames?: TableRow): Header {
   const { rows, isNumeric } = preview;
@@ -102,6 +111,7 @@ function headerAt(preview: Preview, { line: start, cells: head }: TableRow, last
       row.line <= (lastNames?.line ?? 0) || (new Set(aboveNumbers).size > 1 && namesNumbers(preview, row));
     if (units.length === 0 && aboveNumbers.length > 0 && areUnits(cells, head)) units = cells.map(bare);
     else if (isTypeRow(preview, row) || (hasNames && !sharesWord(row, below.filter(hasNumber)))) annotations.push(row);
+    else if (annotations.length > 0 && cells.every((cell) => ROLE.test(cell))) annotations.push(row);
     else break;
     line = row.line;
   }

@@ -24,7 +24,8 @@ export function sampleRows(
   const isComplete = ({ figures }: PointRow): boolean => isNumeric.every((numeric, i) => !numeric || figures[i]);
   const categories = isNumeric.map((numeric, column) => categoriesIn(numeric ? [] : rows, column, isNumeric));
   const hasAmount = ({ cells }: PointRow): boolean =>
-    !isEnumeration(cells) && cells.some((cell, i) => preview.isNumeric[i] && amountIn(cell));
+    !(cells === rows[0].cells && isEnumeration(cells)) &&
+    cells.some((cell, i) => preview.isNumeric[i] && amountIn(cell));
   const isOrdinary = ({ cells }: PointRow): boolean => !cells.some((cell) => SUMMARY.test(cell));
   /** The nearest row above that is certainly a sample, or else the first one. */
   function sampleNear(index: number): PointRow {

@@ -99,6 +99,8 @@ describe('the header of a table with a named label', () => {
   const TABLES = {
     descriptions: 'a,b,y / north,down,warm / 1,2,3 / 4,5,6',
     'types and units': 'a,b,y / int,float,float / kg,cm,kg / 1,2,3 / 4,5,6',
+    'types and roles': 'a,b,y / c,c,d / ,,class / 1,2,p / 4,5,q',
+    'descriptions below a comment': '# a,b,y / north,down,warm / 1,2,3 / 4,5,6',
     'types above words': 'a,b,y / string,string,string / u,v,p / u,w,q',
     'groups with the label': 'in,put,y / a,b,y / 1,2,3 / 4,5,6',
     'a title with the label': 'Target,y, / a,b,y / 1,2,3 / 4,5,6',
@@ -156,6 +158,10 @@ describe('amounts in a table', () => {
     assert.deepEqual([...read(tableOf('$5|$10'), { categorical: ['x'] }).all.features], [0, 1, 1, 0]);
     const { all, warnings } = read(tableOf('$5|6 €'));
     assert.deepEqual([all.nFeatures, warnings.map(({ code }) => code)], [2, ['dataset/amounts']]);
+  });
+
+  it('can begin with a word', () => {
+    assert.equal(headOf('price,item / free,pen / $5,cup / $6,hat'), 'price|item');
   });
 
   it('can have a total', () => {
