@@ -2,6 +2,7 @@
  * Reads the fields of one record of a table, with the quotes of RFC 4180. Unlike in Papa Parse, the caller decides where
  * a record begins, and a misplaced quote does not consume the following rows.
  */
+import { numberCellIn } from './table-numbers.ts';
 
 export interface TextRecord {
   readonly fields: readonly string[];
@@ -64,14 +65,16 @@ interface Field {
 const isBoundary = (text: string, at: number, delimiter: string): boolean =>
   at >= text.length || text[at] === delimiter || text[at] === '\n';
 
-/** People put a blank after the separator, also before a quote. */
+/** People put a blank after the separator, also before a quote. A word then keeps its quotes, as in pandas. */
 function readField(text: string, start: number, delimiter: string): Field {
   let first = start;
   while (text[first] === ' ') first++;
   if (text[first] !== '"') return plainField(text, start, delimiter);
   const field = quotedField(text, first, delimiter);
-  const isQuoted = first === start || (field.isValid && !field.value.includes('\n'));
-  return isQuoted ? field : plainField(text, start, delimiter);
+  if (first === start) return field;
+  if (!field.isValid || field.value.includes('\n')) return plainField(text, start, delimiter);
+  const content = field.value.trim();
+  return content === '' || numberCellIn(content) ? field : { ...field, value: text.slice(first, field.end) };
 }
 
 function plainField(text: string, start: number, delimiter: string): Field {
