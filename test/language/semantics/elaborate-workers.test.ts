@@ -72,7 +72,7 @@ describe('workers and networks of a training run', () => {
       experiment e { train gaussianMixture with sgd(lr: 0.1) for 10 steps }
                                                 ^^^^^^^^^^^^ optimizer/problem-mismatch samples of a density
       experiment f { train quadratic(1, 2) with turning for 10 steps }
-                                                ^^^^^^^ optimizer/problem-mismatch \`svgd\` searches for samples of a density
+                           ^^^^^^^^^^^^^^^ optimizer/problem-mismatch \`svgd\` searches for samples of a density
       experiment g { train gaussianMixture with turning across workers(4) for 10 steps }
                                                                ^^^^^^^^^^ workers/ignored is not distributed
     `));
