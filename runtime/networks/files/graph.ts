@@ -11,6 +11,8 @@ export interface Graph {
   readonly rankNames?: readonly string[];
   /** Number of consecutive ranks per node, if the file defines nodes. */
   readonly ranksPerNode?: number;
+  /** The host of each rank, numbered from 0, if the file describes servers. */
+  readonly hostOfRank?: readonly number[];
   /** The graph with all switches and cables of the file, if some were merged. */
   readonly unmerged?: Graph;
   /** PCIe of a server whose GPUs are all connected without it. Its switches are numbered after all other vertices. */

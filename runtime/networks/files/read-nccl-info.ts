@@ -68,6 +68,7 @@ export function readNcclInfo(text: string): Graph {
     nSwitches: names.length - gpus.length,
     links: cables.flatMap(linksOf),
     ...(omitted.length > 0 && { omittedPcie }),
+    hostOfRank: gpus.map((gpu) => hosts.findIndex(({ host }) => host === gpu.host)),
     ...(areBlocks && { ranksPerNode: size }),
     notes: missingHosts(text, gpus.length),
   };

@@ -55,10 +55,11 @@ export function readNcclTopology(system: XmlElement, nvlink: number): Graph {
   const { links, nSwitches } = nvlinksOf(gpus, nvlink);
   const toProcessor = gpus.map((gpu) => toProcessorOf(gpu, nvlink));
   const pcie = pcieTree(system, gpus, toProcessor, gpus.length + nSwitches);
+  const server = { nRanks: gpus.length, hostOfRank: gpus.map(() => 0), notes };
   if (gpus.length === 1 || joinsAll(gpus.length + nSwitches, links)) {
-    return { nRanks: gpus.length, nSwitches, links, omittedPcie: pcie, notes };
+    return { ...server, nSwitches, links, omittedPcie: pcie };
   }
-  return { nRanks: gpus.length, nSwitches: nSwitches + pcie.nSwitches, links: [...links, ...pcie.links], notes };
+  return { ...server, nSwitches: nSwitches + pcie.nSwitches, links: [...links, ...pcie.links] };
 }
 
 const allOf = (element: XmlElement): readonly XmlElement[] => [element, ...element.children.flatMap(allOf)];

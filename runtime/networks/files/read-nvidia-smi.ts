@@ -3,6 +3,7 @@
  * such a GPU has, they lead to NVSwitches, which the table does not show. GPUs without NVLinks are connected by PCIe, with as many
  * switches as the distances distinguish. If NVLinks connect all GPUs, only jobs on some of them use PCIe.
  */
+import { findSockets } from './find-sockets.ts';
 import { bothWays, type Graph, type GraphLink } from './graph.ts';
 import { type GraphFormat, isText } from './graph-format.ts';
 import { MOST_NVLINKS, nvlinkCountNamedIn, nvlinkNamedIn, USUAL_NVLINK } from './nvlink.ts';
@@ -23,6 +24,7 @@ export const NVIDIA_SMI: GraphFormat = {
 
 /** From near to far. `SOC` is the old name of `SYS`. */
 const DISTANCES = ['PIX', 'PXB', 'PHB', 'NODE', 'SYS', 'SOC'];
+const ACROSS_SOCKETS = DISTANCES.indexOf('SYS');
 
 /** H100 and B200 have the same number of NVLinks. */
 const AMBIGUOUS =
@@ -54,19 +56,22 @@ export function readNvidiaSmi(text: string, nvlink: number): Graph {
   // Tables with fewer NVLinks are from GPUs that all have the usual speed, or nearly.
   if (!named && links.some(({ bandwidth }) => bandwidth === MOST_NVLINKS * USUAL_NVLINK)) notes.push(AMBIGUOUS);
   const isJoined = gpus.length < 2 || joinsAll(gpus.length + nSwitches, links);
-  // The table hides the PCIe distance of GPUs with an NVLink.
-  const unknown = isJoined ? DISTANCES.length - 1 : Number.POSITIVE_INFINITY;
-  const distance = (a: number, b: number): number => {
-    const level = DISTANCES.indexOf(matrix.relation(a, b));
-    return level < 0 ? unknown : level;
-  };
-  const pcie = switchTree(gpus.length, gpus.length + nSwitches, DISTANCES.length, distance, line);
-  if (isJoined) return { nRanks: gpus.length, nSwitches, links, omittedPcie: pcie, notes };
-  return {
-    nRanks: gpus.length,
-    nSwitches: nSwitches + pcie.nSwitches,
-    links: [...links, ...pcie.links],
-    notes,
+  const pcie = switchTree(gpus.length, gpus.length + nSwitches, DISTANCES.length, pcieDistances(matrix), line);
+  const server = { nRanks: gpus.length, hostOfRank: gpus.map(() => 0), notes };
+  if (isJoined) return { ...server, nSwitches, links, omittedPcie: pcie };
+  return { ...server, nSwitches: nSwitches + pcie.nSwitches, links: [...links, ...pcie.links] };
+}
+
+/** Indices of `DISTANCES`. An NVLink hides the distance of two GPUs, which is then the largest that their sockets allow. */
+function pcieDistances({ gpus, relation, affinities }: TopoMatrix): (a: number, b: number) => number {
+  const stated = (a: number, b: number): number => DISTANCES.indexOf(relation(a, b));
+  const areApart = (a: number, b: number): boolean | undefined =>
+    stated(a, b) < 0 ? undefined : stated(a, b) >= ACROSS_SOCKETS;
+  const sockets = findSockets(gpus.length, areApart, affinities);
+  return (a, b) => {
+    if (stated(a, b) >= 0) return stated(a, b);
+    if (!sockets) return DISTANCES.length - 1;
+    return sockets[a] === sockets[b] ? ACROSS_SOCKETS - 1 : ACROSS_SOCKETS;
   };
 }
 

@@ -4,6 +4,7 @@
  * tools call all connections over XGMI one hop. PCIe is omitted if XGMI connects all GPUs.
  */
 import { FileError } from '../../base/files/file-error.ts';
+import { findSockets } from './find-sockets.ts';
 import { bothWays, type Graph, type GraphLink } from './graph.ts';
 import { type GraphFormat, isText } from './graph-format.ts';
 import { nvlinkNamedIn } from './nvlink.ts';
@@ -80,10 +81,21 @@ export function readRocmSmi(text: string, xgmi: number): Graph {
       : [];
   const nRanks = gpus.length;
   // Two hops lead over one processor, three over two.
-  const distance = (a: number, b: number): number => Number(cell('hops', a, b) ?? 2) - 1;
+  const hops = (a: number, b: number): number => Number(cell('hops', a, b) ?? 2);
+  const areApart = (a: number, b: number): boolean | undefined =>
+    typeOf(a, b) === 'PCIE' && cell('hops', a, b) !== undefined ? hops(a, b) > 2 : undefined;
+  const sockets = findSockets(nRanks, areApart, [numaNodesIn(text, gpus)]);
+  const distance = (a: number, b: number): number => Math.max(hops(a, b), sockets?.[a] === sockets?.[b] ? 0 : 3) - 1;
+  const server = { nRanks, hostOfRank: gpus.map(() => 0), notes };
   const pcie = switchTree(nRanks, nRanks, 4, distance, types.line);
-  if (nRanks === 1 || joinsAll(nRanks, links)) return { nRanks, nSwitches: 0, links, omittedPcie: pcie, notes };
-  return { nRanks, nSwitches: pcie.nSwitches, links: [...links, ...pcie.links], notes };
+  if (nRanks === 1 || joinsAll(nRanks, links)) return { ...server, nSwitches: 0, links, omittedPcie: pcie };
+  return { ...server, nSwitches: pcie.nSwitches, links: [...links, ...pcie.links] };
+}
+
+/** By GPU, from lines such as `GPU[0] : (Topology) Numa Node: 1`. */
+function numaNodesIn(text: string, gpus: readonly string[]): readonly (string | undefined)[] {
+  const lines = [...text.matchAll(/GPU\[(\d+)\][ \t:]+\(Topology\) Numa Node: *(\d+)/gi)];
+  return gpus.map((gpu) => lines.find(([, number]) => gpu === `GPU${number}`)?.[2]);
 }
 
 /** The number of links from `50000-100000`, the MB/s of one and of all; 1 if the tool does not know it. */

@@ -9,6 +9,8 @@ export interface TopoMatrix {
   readonly gpus: readonly string[];
   /** The cell for two GPUs, such as `NV12` or `PIX`, by their index in `gpus`. */
   relation(a: number, b: number): string;
+  /** The columns `NUMA Affinity` and `CPU Affinity`, by GPU; `undefined` for a missing cell. */
+  readonly affinities: readonly (readonly (string | undefined)[])[];
   /** First line of the table. */
   readonly line: number;
   /** Lines outside of the table and the legend, with the names of the GPUs in reports. */
@@ -33,6 +35,8 @@ interface Row {
   readonly name: string;
   readonly line: number;
   readonly cells: string[];
+  /** The words after the cells. */
+  readonly affinities: readonly string[];
 }
 
 /** Whether the text contains a row of such a table. */
@@ -57,7 +61,8 @@ export function readTopoMatrix(text: string): TopoMatrix {
       if (rows.some(({ name }) => name === words[0])) throw secondTable(line, words[0]);
       const end = words.findIndex((word) => AFTER_CELLS.test(word));
       const cells = words.slice(1, end < 0 ? undefined : end).flatMap((word) => cellsIn(word, line));
-      rows.push({ name: words[0], line, cells });
+      const glued = words.flatMap((word) => GLUED.exec(CELL.test(word) ? '' : word)?.[3] || []);
+      rows.push({ name: words[0], line, cells, affinities: [...glued, ...(end < 0 ? [] : words.slice(end))] });
     } else if (GPU.test(words[0]) && header.includes(words[0])) throw secondTable(line, words[0]);
     else if (rows.length === 0 && GPU.test(words[0])) {
       if (start === 0) start = line;
@@ -71,7 +76,10 @@ export function readTopoMatrix(text: string): TopoMatrix {
     ? header.filter((word) => GPU.test(word))
     : gpuRows.map(({ name }) => name);
   const found = relationsOf(gpus, gpuRows);
-  return { gpus, relation: (a, b) => found[a][b], line: start || gpuRows[0].line, others };
+  const affinities = [1, 0].map((column) =>
+    gpus.map((gpu) => gpuRows.find(({ name }) => name === gpu)?.affinities[column]?.match(/^\d[\d,-]*/)?.[0]),
+  );
+  return { gpus, relation: (a, b) => found[a][b], affinities, line: start || gpuRows[0].line, others };
 }
 
 function relationsOf(gpus: readonly string[], rows: readonly Row[]): string[][] {

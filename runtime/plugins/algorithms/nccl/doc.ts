@@ -50,7 +50,8 @@ bandwidth for data. In-network reduction (NVLS) achieves 85 % of the copy rate, 
 A broadcast and a reduce are a pipelined chain along each ring. An all-to-all and a \`sendrecv\` are a group of
 messages with \`Simple\`, with one startup and one latency, at ${percent(inSends)} of the rate of a ring.
 
-**Networks** Nodes are detected from the links, as groups of ranks with faster links among themselves. If one switch connects all ranks, they are the
+**Networks** A server from \`fromFile\` is one node, with the costs of PCIe unless NVLinks connect the GPUs of the job.
+Elsewhere, nodes are detected from the links, as groups of ranks with faster links among themselves. If one switch connects all ranks, they are the
 GPUs of one node; in fat-trees, each rank is a node. On up to ${MOST_RANKS_SEARCHED} ranks, rings are searched on any cables, such as the NVLinks of a DGX-1; on up to ${MOST_RANKS_REPEATED}, the
 rings of one node are repeated in all nodes. As in NCCL, bandwidths choose the rings, so on irregular networks a faster cable can lead to a longer
 ring, and a tenth more time for small messages. With two or more \`channels\` on direct cables, the search is limited to that many rings, and a limit that costs no
@@ -62,7 +63,7 @@ from the messages; an all-reduce of more than about 350 GPUs then skips the ring
 and the time of its busiest link for trees, chains and sends, whose schedules have fewer chunks than NCCL sends.
 
 **Not modelled**: fewer channels for small messages, NCCL's trees for small all-gathers (PAT), the overhead of each message of an
-all-to-all, and limits of the sockets and PCIe of a node.
+all-to-all, and limits of the sockets and PCIe, except in servers from \`fromFile\`.
 
 **Other libraries** Gaudi's HCCL exchanges all parts at once: use \`direct\`. RCCL is like NCCL.
 

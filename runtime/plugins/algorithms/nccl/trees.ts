@@ -9,7 +9,7 @@ import {
   ringOrder,
   wayThroughNode,
 } from '../../../collectives/index.ts';
-import { linkPlaces } from '../../../nccl/index.ts';
+import { linkPlaces, machineOfNetwork } from '../../../nccl/index.ts';
 import { twinTrees } from '../double-binary-tree/twin-trees.ts';
 import { channelsOfPorts } from './rings.ts';
 
@@ -37,9 +37,9 @@ export function treeSchedule(network: Network, channels: number, nPieces: number
 
 /** By channel and node: the ranks of its chain. */
 function chainsOfChannels(network: Network, channels: number): readonly (readonly (readonly number[])[])[] {
-  const { nRanks, grid, complete, groups, partialNodes } = network.shape;
+  const { nRanks, grid, complete, groups, partialNodes, isOneHost } = network.shape;
   const places = linkPlaces(network);
-  if (partialNodes && places.nNodes < nRanks) {
+  if (partialNodes && !isOneHost && places.nNodes < nRanks) {
     const nChannels =
       channels || channelsOfPorts(network, Math.min(places.nCards, leadersOfChannels(partialNodes).length));
     const throughNode = (ranks: readonly number[]): readonly number[] =>
@@ -48,12 +48,16 @@ function chainsOfChannels(network: Network, channels: number): readonly (readonl
   }
   const size = nRanks / places.nNodes > MOST_IN_CHAIN ? 1 : nRanks / places.nNodes;
   const isGrid = size === nRanks && grid !== undefined && !complete;
-  const nChannels = channels || (isGrid ? 1 : size < nRanks ? channelsOfPorts(network) : size);
+  const isMesh = complete === true || (groups?.mesh === true && !isOneHost);
+  const usual = isGrid ? 1 : size < nRanks ? channelsOfPorts(network) : size;
+  // All channels share the link between the sockets, so a limit must not change its load.
+  const sharesPcie = isOneHost && network.shape.nSwitches > 1 && machineOfNetwork(network).fabric === 'pcie';
+  const nChannels = sharesPcie ? usual : channels || usual;
   const onGrid = ringOrder(network, 'hamiltonian');
   return Array.from({ length: nChannels }, (_, nth) => {
     const way = isGrid
       ? Array.from({ length: size }, (_, place) => onGrid(place))
-      : wayThroughNode(size, complete === true || groups?.mesh === true, nth, nChannels);
+      : wayThroughNode(size, isMesh, nth, nChannels);
     return Array.from({ length: nRanks / size }, (_, node) => way.map((place) => node * size + place));
   });
 }

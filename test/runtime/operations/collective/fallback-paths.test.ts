@@ -50,7 +50,8 @@ describe('two GPUs of a server without an NVLink', () => {
       across workers(2, computeTime: 1 us, gradient: 1 GB) on placed(fromFile("./smi.txt"), [0, 5]) using parameterServer for 1 steps
       let carried = linkBytes()`);
     assert.ok(time >= 1 / 15.76, `${time}`);
-    assert.ok(Object.values(metrics).includes(4e9), JSON.stringify(metrics));
+    // Two messages, each over four links between the sockets.
+    assert.ok(Object.values(metrics).includes(8e9), JSON.stringify(metrics));
     assert.match(String(notes), /is assumed/);
   });
 

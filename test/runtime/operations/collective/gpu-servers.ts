@@ -42,12 +42,44 @@ const LOG = [
   '==========================================',
 ];
 
+/** Two pairs of GPUs with direct links, each on its own socket. */
+function pairsTable(self: string, inPair: string, across: string): string {
+  const cellOf = (a: number, b: number): string => (a === b ? self : (a ^ 1) === b ? inPair : across);
+  const gpus = GPUS.slice(0, 4);
+  return gpus.map((a) => [`GPU${a}`, ...gpus.map((b) => cellOf(a, b))].join('\t')).join('\n');
+}
+
+function pairXml(first: number): string {
+  const gpus = [first, first + 1].map(
+    (gpu) => `<pci busid="${gpu}"><gpu dev="${gpu}"><nvlink target="${gpu ^ 1}" count="12"/></gpu></pci>`,
+  );
+  return `<cpu>${gpus.join('')}</cpu>`;
+}
+
+function pairsLog(host: string, firstRank: number): string {
+  const lines = [0, 1].flatMap((socket) => [
+    `CPU/${socket} (1/2/-1)`,
+    ...[2 * socket, 2 * socket + 1].flatMap((gpu) => [
+      `+ PCI[25.0] - GPU/${gpu + 1}000 (${firstRank + gpu})`,
+      `              + NVL[300.0] - GPU/${(gpu ^ 1) + 1}000`,
+    ]),
+    `+ SYS[25.0] - CPU/${1 - socket}`,
+  ]);
+  const nic = ['+ PCI[25.0] - NIC/9000', '              + NET[12.5] - NET/0'];
+  return [LOG[0], ...lines, ...nic, LOG.at(-1)].map((line) => `${host}:1:2 [0] NCCL INFO ${line}`).join('\n');
+}
+
 const FILES: Readonly<Record<string, string>> = {
   'smi.txt': tableOf('X', (count) => (count > 0 ? `NV${count}` : 'SYS')),
   'p100.txt': tableOf('X', (count) => (count > 0 ? 'NV1' : 'SYS')),
   'rocm.txt': `Link Type between two GPUs\n${tableOf('0', (count) => (count > 0 ? 'XGMI' : 'PCIE'))}`,
   'topo.xml': `<system version="1"><cpu>${GPUS.map(xmlOf).join('')}</cpu></system>`,
   'nccl.log': LOG.map((line) => `a:1:2 [0] NCCL INFO ${line}`).join('\n'),
+  'pairs.txt': pairsTable('X', 'NV12', 'SYS'),
+  'pairs.xml': `<system version="1">${pairXml(0)}${pairXml(2)}</system>`,
+  'pairs-rocm.txt': `Hops\n${pairsTable('0', '1', '3')}\nLink Type\n${pairsTable('0', 'XGMI', 'PCIE')}`,
+  'pairs.log': pairsLog('a', 0),
+  'two-hosts.log': `${pairsLog('a', 0)}\n${pairsLog('b', 4)}`,
   'zoo.gml': 'graph [\nnode [ id 0 ]\nnode [ id 1 ]\nedge [ source 0 target 1 LinkSpeedRaw 10000000000.0 ]\n]',
 };
 
