@@ -3,6 +3,7 @@
  * are left to the run.
  */
 
+import type { ListedGroups } from '../../runtime/api/collective.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { KindValue } from '../../runtime/api/expr.ts';
 import type { Finding } from '../../runtime/api/issue.ts';
@@ -10,6 +11,7 @@ import type { Network, NetworkShape } from '../../runtime/api/network.ts';
 import { type ByOperation, byOperation, isOperation } from '../../runtime/api/operations.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
+import { collectiveAt, collectiveField } from '../../runtime/base/expr/collective-at.ts';
 import { namesRead } from '../../runtime/base/expr/walk.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
 import { asFinding } from '../../runtime/bodies/finding.ts';
@@ -95,7 +97,7 @@ function* pairsOfRun(experiment: Experiment, run: Experiment['run'], catalog: Ca
       })
       .join(', ');
   const listings: ByOperation<Experiment['run'], Iterable<readonly Pair[]>> = {
-    allreduce: ({ topology, algorithm, engine, collective, size, messages, routes }) =>
+    allreduce: ({ topology, algorithm, engine, size, messages, routes, across, ...job }) =>
       atPoints(experiment, ({ kind, value }): readonly Pair[] => {
         if (messages) return [];
         const { hasLibraryCosts: paysLibrary, listsMessages } = catalog.find('engine', kind(engine).kind) ?? {};
@@ -107,14 +109,14 @@ function* pairsOfRun(experiment: Experiment, run: Experiment['run'], catalog: Ca
           ...(listsMessages && { listsMessages }),
         };
         const bytes = value(size) as number;
-        return [
-          {
-            ...pair,
-            ...(collective && { collective }),
-            ...(routes && { isRouted: true }),
-            least: bytes >= 1 ? bytes : NOTHING,
-          },
-        ];
+        const networks = across ? networksOfGroups(pair.topology, value(across) as ListedGroups) : [pair.topology];
+        return networks.map((network) => ({
+          ...pair,
+          topology: network,
+          ...collectiveField(collectiveAt(job, value)),
+          ...(routes && { isRouted: true }),
+          least: bytes >= 1 ? bytes : NOTHING,
+        }));
       }),
     step: ({ topology, algorithm, workload, overlap }) => {
       return atPoints(experiment, ({ kind, value }): readonly Pair[] => {
@@ -144,6 +146,17 @@ function* pairsOfRun(experiment: Experiment, run: Experiment['run'], catalog: Ca
     }
   }
   return [...pairs.values()];
+}
+
+/** One group of each size; the run proves the others. */
+function networksOfGroups(network: KindValue, groups: ListedGroups): readonly KindValue[] {
+  const bySize = new Map(groups.filter(({ length }) => length > 1).map((ranks) => [ranks.length, ranks]));
+  return [...bySize.values()].map((ranks) => ({
+    category: 'topology',
+    kind: 'placed',
+    label: `placed(${network.label}, [${ranks.join(', ')}])`,
+    args: { network, ranks },
+  }));
 }
 
 /** The smallest message size of a pair that sends nothing. */

@@ -1,5 +1,6 @@
 /** Types of expressions: numbers with a dimension, and a few others. */
 import { withArticle } from '../../runtime/api/categories.ts';
+import { COLLECTIVES } from '../../runtime/api/collective.ts';
 import type { Category, Param, ParamKind } from '../../runtime/api/descriptor.ts';
 import {
   BANDWIDTH,
@@ -41,6 +42,11 @@ export const NODE: Type = { is: 'node' };
 export const PURE_NUMBER: Type = { is: 'number', dimension: NUMBER };
 export const NUMBERS = { is: 'list', item: PURE_NUMBER } as const satisfies Type;
 export const SIZE: Type = { is: 'number', dimension: BYTES };
+
+export const COLLECTIVE = {
+  is: 'choice',
+  words: Object.fromEntries(Object.values(COLLECTIVES).map(({ word, summary }) => [word, summary])),
+} as const satisfies Type;
 
 export const numberOf = (dimension: Dimension): Type => ({ is: 'number', dimension });
 export const kindType = (category: Category): Type => ({ is: 'kind', category });

@@ -21,16 +21,7 @@ import {
   whereInLoop,
 } from './misplaced-forms.ts';
 import { misspeltUnitAt } from './misspelt-unit.ts';
-import {
-  assignmentWithoutLet,
-  flagsOfProgram,
-  lineOfYaml,
-  loopOfPython,
-  nameWithDashes,
-  numberInWords,
-  tokensInArgument,
-  unsupportedUpdate,
-} from './other-tools.ts';
+import { assignmentWithoutLet, flagsOfProgram, lineOfYaml, loopOfPython, nameWithDashes, numberInWords, tokensInArgument, unsupportedUpdate, listedCollective } from './other-tools.ts';
 import {
   aliasWithParameters,
   bodyWordInOtherWords,
@@ -201,6 +192,7 @@ const HABITS: readonly Habit[] = [
   tupleOfOne,
   curlyList,
   collectiveWithHyphens,
+  listedCollective,
   assignmentWithoutLet,
   keywordInOtherWords,
   misspeltKeyword,

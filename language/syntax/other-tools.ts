@@ -17,6 +17,26 @@ export function unsupportedUpdate({ found, rule, text }: SyntaxSpot): SyntaxIssu
   return { ...simpleError('syntax', `there is no ${code(operator)}`, hint), length: operator.length };
 }
 
+const MESSAGE_LISTS: ReadonlyMap<string, string> = new Map([
+  ['gather', '[(r, 0, 1 MB) for r in 1 ..< 8]'],
+  ['scatter', '[(0, r, 1 MB) for r in 1 ..< 8]'],
+  ['send', '[(0, 1, 1 MB)]'],
+  ['recv', '[(0, 1, 1 MB)]'],
+]);
+
+/** How to write a call of MPI that has no keyword; `undefined` for other words. */
+export function messageListHint(word: string): string | undefined {
+  const list = MESSAGE_LISTS.get(word);
+  return list && `list its messages as (source, destination, size): ${code(`sendrecv ${list} on … using direct`)}`;
+}
+
+/** `gather 1 MB on pod using direct` */
+export function listedCollective({ found, wanted, text }: SyntaxSpot): SyntaxIssue | undefined {
+  const hint = found && wanted === 'statement' && messageListHint(found.image);
+  if (!found || !hint || !/^\w+\s[^=]*\bon\b/.test(lineAround(text, found).line)) return undefined;
+  return simpleError('syntax', `there is no collective ${code(found.image)}`, hint);
+}
+
 /** `lr = 0.1` outside of bodies. */
 export function assignmentWithoutLet({ found, wanted, text, catalog }: SyntaxSpot): SyntaxIssue | undefined {
   if (found?.tokenType.name !== 'ID' || (wanted !== 'declaration' && wanted !== 'statement')) return undefined;

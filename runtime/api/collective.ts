@@ -105,7 +105,8 @@ export const COLLECTIVES = {
   sendReceive: {
     word: 'sendrecv',
     name: 'send and receive',
-    summary: 'Runs a send and receive: every rank sends its buffer to the next rank, as in pipeline parallelism.',
+    summary:
+      'Runs a send and receive: every rank sends its buffer to the next rank, as in pipeline parallelism. With a list of (source, destination, size), it runs a gather, a scatter or single sends.',
     result: 'Each rank sends its buffer to the next rank',
     program: 'sendrecv_perf',
     madeBy: 'successors',
@@ -140,6 +141,9 @@ export interface RankGroups {
 }
 
 export type { Holders } from './schedule.ts';
+
+/** The ranks of each group after `across`. */
+export type ListedGroups = readonly (readonly number[])[];
 
 /** One message of a `sendrecv` line with a list. */
 export type ListedMessage = readonly [source: number, destination: number, bytes: number];

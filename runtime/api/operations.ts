@@ -63,12 +63,11 @@ const OPERATIONS: { readonly [O in Operation]: OperationRecord<Extract<Planned, 
     isScreened: false,
     mayUseSymmetry: true,
     parts: (line) => [
-      ...[line, ...(line.beside ?? [])].flatMap(({ size, messages, topology, algorithm }) => [
+      ...[line, ...(line.beside ?? [])].flatMap(({ size, messages, topology, algorithm, operation, across }) => [
         size,
         messages,
         topology,
-        algorithm,
-      ]),
+algorithm, operation, across]),
       line.engine,
     ],
   },

@@ -7,12 +7,13 @@ import { EvaluationError, evaluate, isKindValue } from '../base/expr/evaluate.ts
 import { freeAxes } from './free-axes.ts';
 import type { Results } from './results.ts';
 
-type Compared = Pick<ComparedAlgorithms, 'collective' | 'size'> & { readonly algorithm: Expr };
+type Compared = Pick<ComparedAlgorithms, 'collective' | 'size' | 'isMixed'> & { readonly algorithm: Expr };
 
 const COMPARED: ByOperation<Experiment['run'], Compared | undefined> = {
-  allreduce: ({ algorithm, collective = 'allReduce', size }) => ({
+  allreduce: ({ algorithm, collective = 'allReduce', size, operation, across }) => ({
     algorithm,
     collective,
+    ...((operation || across) && { isMixed: true }),
     ...(size.op === 'name' && { size: size.name }),
   }),
   step: ({ algorithm }) => ({ algorithm, collective: 'allReduce' }),

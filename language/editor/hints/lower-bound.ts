@@ -9,6 +9,7 @@ import type { Network } from '../../../runtime/api/network.ts';
 import { isOperation } from '../../../runtime/api/operations.ts';
 import type { Experiment } from '../../../runtime/api/plan.ts';
 import { beforeRun, spreadPoints } from '../../../runtime/base/expr/before-run.ts';
+import { collectiveAt } from '../../../runtime/base/expr/collective-at.ts';
 import { EvaluationError, evaluate } from '../../../runtime/base/expr/evaluate.ts';
 import { formatQuantity } from '../../../runtime/base/units/format.ts';
 import { collectiveLowerBound } from '../../../runtime/collectives/bounds/collective-bound.ts';
@@ -45,7 +46,7 @@ interface Bound {
 
 function* boundsOf(experiment: Bounded, catalog: Catalog): Generator<void, Bound[], void> {
   const { run } = experiment;
-  if (!isOperation('allreduce', run) || run.messages) return [];
+  if (!isOperation('allreduce', run) || run.messages || run.across) return [];
   const { grid, scopeAt } = beforeRun(experiment);
   const bounds: Bound[] = [];
   for (const point of spreadPoints(grid.nPoints, MOST_POINTS)) {
@@ -55,7 +56,11 @@ function* boundsOf(experiment: Bounded, catalog: Catalog): Generator<void, Bound
       const network = networkOf(evaluate(run.topology, scopeAt(point)), catalog);
       if (!network || typeof size !== 'number') return [];
       bounds.push({
-        seconds: collectiveLowerBound(network, run.collective ?? 'allReduce', size),
+        seconds: collectiveLowerBound(
+          network,
+          collectiveAt(run, (expr) => evaluate(expr, scopeAt(point))),
+          size,
+        ),
         lacksLatency: size < SMALL && network.latency.every((latency) => latency === 0),
       });
     } catch (error) {

@@ -89,7 +89,10 @@ function hoverText(
     const kind = statementKindOf(node, catalog);
     return kind && docs.describeStatementKind(kind, 'measure');
   }
-  const keyword = keywordDoc(ast.isRunCollective(node) ? 'run' : text, ast.isTransfer(node));
+  const keyword = keywordDoc(
+    ast.isRunCollective(node) ? 'run' : text,
+    ast.isTransfer(node) || ast.isRunCollective(node),
+  );
   if (!keyword) return undefined;
   const memory = ast.isPretrain(node) || ast.isTrain(node) ? memoryOfLine(document, node, catalog) : undefined;
   return [docs.describeKeyword(keyword, catalog), ...(memory ? [memory] : [])].join('\n\n');

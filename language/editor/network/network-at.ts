@@ -9,6 +9,7 @@ import type { Collective } from '../../../runtime/api/collective.ts';
 import type { Catalog, ParamValue } from '../../../runtime/api/descriptor.ts';
 import type { KindValue, Value } from '../../../runtime/api/expr.ts';
 import type { Experiment } from '../../../runtime/api/plan.ts';
+import { collectiveAt, collectiveField } from '../../../runtime/base/expr/collective-at.ts';
 import { formatQuantity } from '../../../runtime/base/units/format.ts';
 import { dependsOnSize } from '../../../runtime/bodies/functions/message-size.ts';
 import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
@@ -103,8 +104,8 @@ export const isNamed = ({ label, kind }: KindValue, name: string): boolean => la
 
 function networksOfExperiment(experiment: Experiment, catalog: Catalog): Shown[] {
   const { topology, algorithm, routes } = experiment.run;
-  const needsRun = routes || 'messages' in experiment.run || 'beside' in experiment.run;
-  const collective = 'collective' in experiment.run ? experiment.run.collective : undefined;
+  const needsRun = routes || 'messages' in experiment.run || 'beside' in experiment.run || 'across' in experiment.run;
+  const job = 'size' in experiment.run ? experiment.run : {};
   if (!topology) return [];
   const size = 'size' in experiment.run && experiment.run.size;
   const isSized = (kind: KindValue): boolean => kind.body !== undefined && dependsOnSize(kind, catalog);
@@ -112,7 +113,7 @@ function networksOfExperiment(experiment: Experiment, catalog: Catalog): Shown[]
     ...(size && algorithm && isSized(kind(algorithm)) && { size: value(size) as number }),
     topology: kind(topology),
     ...(algorithm && { algorithm: kind(algorithm) }),
-    ...(collective && { collective }),
+    ...collectiveField(collectiveAt(job, value)),
     ...(needsRun && { needsRun: true as const }),
   }));
   return once([...pairs], catalog);

@@ -32,6 +32,7 @@ import type { NetworkShape } from '../../../runtime/api/network.ts';
 import { type ByOperation, byOperation, isOperation, operationOf } from '../../../runtime/api/operations.ts';
 import type { AllReduce, Experiment, WorkloadStep } from '../../../runtime/api/plan.ts';
 import { beforeRun, spreadPoints } from '../../../runtime/base/expr/before-run.ts';
+import { collectiveAt } from '../../../runtime/base/expr/collective-at.ts';
 import { EvaluationError, evaluate, type Scope } from '../../../runtime/base/expr/evaluate.ts';
 import { countPoints, MAX_POINTS } from '../../../runtime/base/expr/grid.ts';
 import { countFreshSeeds, countRuns, variedAxes } from '../../../runtime/base/expr/searched-axes.ts';
@@ -230,7 +231,7 @@ function secondsOfShortWay(run: AllReduce, scope: Scope, catalog: Catalog): numb
   const algorithm = topology?.descriptor.cluster && validKindAt('algorithm', run.algorithm, scope, catalog);
   const engine = algorithm && validKindAt('engine', run.engine, scope, catalog);
   if (!topology || !algorithm || !engine) return undefined;
-  const message = { collective: run.collective ?? 'allReduce', size: 0, imbalance: 1 };
+  const message = { collective: collectiveAt(run, (expr) => evaluate(expr, scope)), size: 0, imbalance: 1 };
   const runs = shortWayOfLine(topology, algorithm, engine.descriptor, message, catalog)?.runs;
   return (
     runs && PER_MESSAGE_OF_PART * Math.max(...runs.map((one) => ('nSimulated' in one.run ? one.run.nSimulated : 0)))

@@ -1,5 +1,6 @@
 /** Resolves a name: first locals, then declarations, then the catalog, as far as the place allows. */
 
+import { AstUtils } from 'langium';
 import { collectiveSpelled } from '../../../runtime/api/collective.ts';
 import type { AnyDescriptor, Catalog } from '../../../runtime/api/descriptor.ts';
 import type { MetricInfo } from '../../../runtime/api/run.ts';
@@ -12,6 +13,7 @@ import { hidesKinds, overloadsAt, resolveCall } from '../functions/lookup.ts';
 import type { Overload } from '../functions/table.ts';
 import { calledValue } from '../methods/called-value.ts';
 import { metricNamed } from '../operations/metrics-of.ts';
+import { COLLECTIVE } from '../types.ts';
 import { kindByArguments } from '../values/kind-by-arguments.ts';
 import { declarationsNamed } from './declaration-index.ts';
 import { referredName } from './referred-name.ts';
@@ -74,7 +76,11 @@ export function resolveName(node: ast.NameReference, catalog: Catalog): Resoluti
   const descriptor = category ? catalog.find(category, name) : kindByArguments(name, undefined, catalog);
   if (descriptor) return { is: 'kind', descriptor };
   const overload = overloadsAt(node, name, catalog).find(({ is }) => is === 'math' || is === 'plugin');
-  return overload && expected?.is !== 'kind' ? { is: 'function', overload } : undefined;
+  if (overload) return expected?.is === 'kind' ? undefined : { is: 'function', overload };
+  // `let phases = [reducescatter, allgather]`
+  const isCollective =
+    !expected && Object.hasOwn(COLLECTIVE.words, name) && !AstUtils.hasContainerOfType(node, ast.isKindDeclaration);
+  return isCollective ? { is: 'choice', word: name, doc: COLLECTIVE.words[name] } : undefined;
 }
 
 /** The primitive of methods that a name means, with or without arguments. */

@@ -4,7 +4,7 @@
  */
 
 import { isMethodCategory } from '../../../runtime/api/body.ts';
-import type { Collective, ListedMessage } from '../../../runtime/api/collective.ts';
+import type { Collective, ListedGroups, ListedMessage } from '../../../runtime/api/collective.ts';
 import type {
   AlgorithmDescriptor,
   BoundKind,
@@ -17,6 +17,7 @@ import type { Finding } from '../../../runtime/api/issue.ts';
 import { isOperation } from '../../../runtime/api/operations.ts';
 import type { Column, Experiment, Job } from '../../../runtime/api/plan.ts';
 import type { RoutingDescriptor } from '../../../runtime/api/routing.ts';
+import { collectiveField } from '../../../runtime/base/expr/collective-at.ts';
 import { namesRead } from '../../../runtime/base/expr/walk.ts';
 import { listedMessages } from '../../../runtime/bodies/listed-messages.ts';
 import {
@@ -40,6 +41,7 @@ import type { Context } from '../context.ts';
 import type { Operation } from '../expectation.ts';
 import { settingIn } from '../lines/setting-in.ts';
 import { type Pick, picksOf, type Varied, valueAt } from '../values/picks.ts';
+import { collectiveAtPick } from './check-networks.ts';
 import { besideLines } from './collective-words.ts';
 import { boundAs, isError, kindAt, type Part, type Placed, placed, reportFindings } from './findings-at-points.ts';
 
@@ -86,12 +88,14 @@ export function checkFabric(
     const list =
       ast.isAllReduce(line) && 'messages' in job && job.messages ? { node: line.size, expr: job.messages } : undefined;
     if (list) reads.push(list.expr);
-    const collective = 'collective' in job ? job.collective : undefined;
+    const sent = 'size' in job ? job : undefined;
+    if (sent?.across) reads.push(sent.across);
+    if (sent?.operation) reads.push(sent.operation);
     const [topologyAt, algorithmAt] = [
       partAt('topology', line.topology, job.topology),
       partAt('algorithm', line.algorithm, job.algorithm),
     ];
-    return { list, collective, topologyAt, algorithmAt };
+    return { list, sent, topologyAt, algorithmAt };
   });
 
   const findingsAt = (pick: Pick): readonly Placed[] => {
@@ -102,7 +106,8 @@ export function checkFabric(
     const ranksInUse = new Set<number>();
     let first: { readonly fabric: Fabric; readonly routing: Routing | undefined } | undefined;
     let hasFaults = false;
-    for (const { list, collective, topologyAt, algorithmAt } of jobs) {
+    for (const { list, sent, topologyAt, algorithmAt } of jobs) {
+      const { collective } = collectiveField(collectiveAtPick(sent ?? {}, pick, columns));
       const [on, using] = [topologyAt(pick), algorithmAt(pick)];
       if (!on?.bound) return found;
       const topology = run.routes || jobs.length > 1 ? withAllSwitches(on.bound) : on.bound;
@@ -113,7 +118,11 @@ export function checkFabric(
       hasFaults ||= fabric.faults.length > 0;
       report(ignoredChange(topology, isOperation('train', run)), on.part);
       report(unsupported(run, routing, fabric), on.part);
-      if (jobs.length > 1) report(unfitNeighbor(first.fabric, fabric, nRanks, ranksInUse), on.part);
+      if (jobs.length > 1) {
+        const groups = sent?.across && (valueAt(sent.across, pick, columns) as ListedGroups | undefined);
+        report(unfitNeighbor(first.fabric, fabric, groups?.flat() ?? [...Array(nRanks).keys()], ranksInUse), on.part);
+      }
+      if (sent?.across) continue;
       const algorithm = using?.bound?.descriptor;
       if (list) {
         const given = valueAt(list.expr, pick, columns) as readonly ListedMessage[] | KindValue | undefined;
@@ -166,10 +175,10 @@ function unsupported(run: Run, routing: Routing | undefined, { faults }: Fabric)
 function unfitNeighbor(
   first: Fabric,
   { cables, vertices }: Fabric,
-  nRanks: number,
+  own: readonly number[],
   inUse: Set<number>,
 ): Finding | undefined {
-  const ranks = Array.from({ length: nRanks }, (_, rank) => vertices?.[rank] ?? rank);
+  const ranks = own.map((rank) => vertices?.[rank] ?? rank);
   const shared = ranks.find((rank) => inUse.has(rank));
   for (const rank of ranks) inUse.add(rank);
   const [a, b] = cables === first.cables ? [] : [first.cables, cables].map(builtIfSmall);

@@ -3,13 +3,15 @@
  * shapes are used; nothing is built. Sizes and arguments that depend on an axis are checked here too.
  */
 
-import type { Collective } from '../../../runtime/api/collective.ts';
+import { type Collective, collectiveSpelled, type ListedGroups } from '../../../runtime/api/collective.ts';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Finding } from '../../../runtime/api/issue.ts';
 import { type ByOperation, byOperation, isOperation } from '../../../runtime/api/operations.ts';
-import type { AllReduce, Column, WorkloadStep } from '../../../runtime/api/plan.ts';
+import type { AllReduce, Column, Job, WorkloadStep } from '../../../runtime/api/plan.ts';
 import { namesRead } from '../../../runtime/base/expr/walk.ts';
 import { algorithmFindings, unfitImbalance } from '../../../runtime/collectives/schedule/collective-refusal.ts';
+import { unfitListedGroups } from '../../../runtime/networks/jobs/listed-groups.ts';
+import { placedShape } from '../../../runtime/networks/jobs/placed-network.ts';
 import type * as ast from '../../generated/ast.ts';
 import type { Context } from '../context.ts';
 import { MESSAGE_SIZE, type Operation } from '../expectation.ts';
@@ -18,7 +20,7 @@ import { settingIn } from '../lines/setting-in.ts';
 import { checkAmount } from '../values/check-amount.ts';
 import { type Pick, picksOf, type Varied, valueAt } from '../values/picks.ts';
 import { checkStep, createSentAt, type SentAt } from './check-step.ts';
-import { besideLines, collectiveOf } from './collective-words.ts';
+import { besideLines } from './collective-words.ts';
 import {
   boundAs,
   type CheckedKind,
@@ -51,8 +53,10 @@ const CHECK_SENT: ByOperation<
     checkAmount(size, { what: 'the message size', param: MESSAGE_SIZE }, varied, columns, context);
     checkImbalance(operation, run, varied, columns, context);
     checkMeasuredSizes(operation, run, varied, columns, context);
-    const collective = collectiveOf(operation);
-    return { sentAt: () => [{ collective }], reads: [] };
+    return {
+      sentAt: (pick) => [{ collective: collectiveAtPick(run, pick, columns) }],
+      reads: [run.operation ?? [], run.across ?? []].flat(),
+    };
   },
   step(run, operation, varied, columns, context) {
     const overlap = settingIn(operation.$container, 'overlap');
@@ -71,7 +75,8 @@ export function checkNetworks(
   columns: readonly Column[],
   context: Context,
 ): void {
-  const collective = collectiveOf(operation);
+  const own = isOperation('allreduce', run) ? run : undefined;
+  const across = operation.groups && own?.across && { node: operation.groups, expr: own.across };
   const { sentAt, reads, mostPicks } = byOperation(CHECK_SENT, run, operation, varied, columns, context);
   if (!operation.beside) checkEngine(operation, run.engine, varied, columns, context);
   const jobs = (isOperation('allreduce', run) && run.beside) || [];
@@ -88,7 +93,10 @@ export function checkNetworks(
     picksOf(varied, namesRead([run.topology, run.algorithm, ...reads], columns)),
     (pick) => {
       const [topology, algorithm] = [topologyAt(pick), algorithmAt(pick)];
-      return topology && algorithm ? pairFindings(topology, algorithm, collective, sentAt, pick, context) : [];
+      if (!topology || !algorithm) return [];
+      const collective = collectiveAtPick(own ?? {}, pick, columns);
+      const groups = across && { ...across, ranks: valueAt(across.expr, pick, columns) as ListedGroups | undefined };
+      return pairFindings(topology, algorithm, { collective, sentAt, groups }, pick, context);
     },
     mostPicks,
   );
@@ -134,11 +142,17 @@ function checkImbalance(
   });
 }
 
+interface Asked {
+  readonly collective: Collective;
+  readonly sentAt: SentAt;
+  /** `ranks` is absent if the expression has no value, which another check reports. */
+  readonly groups?: Part & { readonly ranks?: ListedGroups };
+}
+
 function pairFindings(
   topology: CheckedKind,
   algorithm: CheckedKind,
-  collective: Collective,
-  sentAt: SentAt,
+  { collective, sentAt, groups }: Asked,
   pick: Pick,
   context: Context,
 ): readonly Placed[] {
@@ -152,8 +166,13 @@ function pairFindings(
   // A sweep can begin with one rank, to compare others with it.
   const isFixed = namesRead([topology.expr], []).size === 0;
   if (shape.nRanks === 1 && isFixed) wrong.push(placed(LONE_RANK, topology, pick, context));
+  const unfit = groups?.ranks && unfitListedGroups(groups.ranks, shape);
+  if (groups && unfit) return [...wrong, placed(unfit, groups, pick, context)];
+  const shapes = groups
+    ? (groups.ranks ?? []).flatMap((ranks) => (ranks.length > 1 ? placedShape(shape, ranks) : []))
+    : [shape];
   const found = sentAt(pick, shape.nRanks, schedule).flatMap((sent) =>
-    algorithmFindings(sent, schedule.descriptor, schedule.values, shape),
+    shapes.flatMap((one) => algorithmFindings(sent, schedule.descriptor, schedule.values, one)),
   );
   return [
     ...wrong,
@@ -179,3 +198,12 @@ const measuredForAnother = (measured: string): Finding => ({
   message: `this network is calibrated with \`${measured}\` measurements, so its times for this other collective may be inaccurate`,
   hint: 'calibrate with a log of this collective, and name the collective in the `of` argument',
 });
+
+/** An all-reduce where the value is no collective, which the run reports. */
+export function collectiveAtPick(
+  { collective, operation }: Partial<Job>,
+  pick: Pick,
+  columns: readonly Column[],
+): Collective {
+  return (operation ? collectiveSpelled(String(valueAt(operation, pick, columns))) : collective) ?? 'allReduce';
+}

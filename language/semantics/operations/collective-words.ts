@@ -2,8 +2,10 @@
 import { COLLECTIVE_NAMES, type Collective, infoOf } from '../../../runtime/api/collective.ts';
 import * as ast from '../../generated/ast.ts';
 
-export const wordOfOperation = ({ collective }: ast.AllReduce): string => collective ?? infoOf('allReduce').word;
+export const wordOfOperation = ({ collective, operation }: ast.AllReduce): string =>
+  operation ? 'run' : (collective ?? infoOf('allReduce').word);
 
+/** For `run`, the plan has the collective. */
 export function collectiveOf(operation: ast.AllReduce): Collective {
   const word = wordOfOperation(operation);
   return COLLECTIVE_NAMES.find((name) => infoOf(name).word === word) ?? 'allReduce';

@@ -3,10 +3,12 @@
  * collectives have the same form, but only take a size; `sendrecv` also takes a list of messages.
  */
 
+import { collectiveSpelled } from '../../../runtime/api/collective.ts';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { AllReduce, Job, WorkloadStep } from '../../../runtime/api/plan.ts';
 import type { OptionalSettings } from '../../../runtime/api/settings.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
+import { collectiveField } from '../../../runtime/base/expr/collective-at.ts';
 import type * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, constantOf, type Elaborated } from '../context.ts';
 import { expectationAt, MESSAGE_SIZE } from '../expectation.ts';
@@ -25,7 +27,7 @@ export function elaborateAllReduce(
 ): AllReduce | WorkloadStep | undefined {
   const job = elaborateJob(node, context);
   if (!job || !engine || !overlap || !optional) return undefined;
-  const { collective, size, topology, algorithm, messages } = job;
+  const { collective, size, topology, algorithm, ...further } = job;
   const parts = { topology, algorithm, engine };
   return reducesWorkload(node, context.catalog)
     ? { sentence: 'step', ...optional, workload: size, overlap, ...parts }
@@ -35,13 +37,15 @@ export function elaborateAllReduce(
         ...optional,
         size,
         ...parts,
-        ...(messages && { messages }),
+        ...further,
       };
 }
 
 /** For a workload, `size` is the workload. */
 export function elaborateJob(node: ast.AllReduce, context: Context): Job | undefined {
   const collective = collectiveOf(node);
+  const operation = node.operation && elaborateOperation(node.operation, context);
+  const across = node.groups && elaborateInPlace(node.groups, context).expr;
   const { type, expr: sent } =
     collective === 'sendReceive' ? elaborateSent(node.size, context) : elaborateInPlace(node.size, context);
   const topology = elaborateInPlace(node.topology, context).expr;
@@ -51,13 +55,30 @@ export function elaborateJob(node: ast.AllReduce, context: Context): Job | undef
   if (problem) context.report({ ...outOfRange('the message size', problem), spot: { node: node.size } });
   if (problem || !sent || !topology || !algorithm) return undefined;
   const isListed = collective === 'sendReceive' && (type.is === 'list' || type.is === 'kind');
+  if ((node.operation && !operation) || (node.groups && !across)) return undefined;
+  if (node.groups && (isListed || reducesWorkload(node, context.catalog))) {
+    const message = `\`across\` runs collectives of a given size, found ${isListed ? 'a list of messages' : 'a workload'}`;
+    context.report({
+      ...simpleError('fabric/unsupported', message, 'write a size, or remove `across`'),
+      spot: { node: node.groups },
+    });
+    return undefined;
+  }
   const job = {
-    ...(collective !== 'allReduce' && { collective }),
+    ...(operation ?? collectiveField(collective)),
     size: isListed ? literal(0) : sent,
     topology,
     algorithm,
+    ...(across && { across }),
   };
   return isListed ? { ...job, messages: sent } : job;
+}
+
+/** A constant gives the plan of the line with its keyword. */
+function elaborateOperation(node: ast.Expression, context: Context): Pick<Job, 'collective' | 'operation'> | undefined {
+  const { expr } = elaborateInPlace(node, context);
+  const collective = expr?.op === 'literal' && collectiveSpelled(String(expr.value));
+  return collective ? collectiveField(collective) : expr && { operation: expr };
 }
 
 const MESSAGES: Type = { is: 'list', item: tupleOf([PURE_NUMBER, PURE_NUMBER, SIZE]) };

@@ -21,6 +21,7 @@ export function createSimilarCost(): (spec: RunSpec) => boolean {
       spec.topology === topology &&
       spec.algorithm === algorithm &&
       spec.collective === collective &&
+      !spec.across &&
       spec.engine === engine &&
       spec.size <= 2 * size
     );

@@ -38,6 +38,10 @@ export const placementIn = (fabric: Fabric, { network, vertices, links }: Arrang
   links,
 });
 
+/** With the numbers of the fabric. */
+export const ranksOfPlacement = ({ network, vertices }: Placement): readonly number[] =>
+  Array.from({ length: network.shape.nRanks }, (_, rank) => vertices?.[rank] ?? rank);
+
 /** The same job on `cables` with fallback paths, which it only takes after a fault. */
 export const withForeignLinks = (placement: Placement, cables: Network): Placement => ({
   ...placement,

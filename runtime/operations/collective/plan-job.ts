@@ -38,7 +38,7 @@ export interface PlannedJob extends CandidateJob {
 }
 
 /** `best` compares its candidates by their mean over these hashes. With those of the run, it would know its collisions. */
-const TRIAL_SEEDS = [0, 1, 2, 3].map((nth) => 2 ** 31 - 1 - nth);
+export const TRIAL_SEEDS = [0, 1, 2, 3].map((nth) => 2 ** 31 - 1 - nth);
 
 export function planJob(
   catalog: Catalog,

@@ -14,6 +14,7 @@ import { inNumbersOfFile } from '../../networks/arrange/renumber-schedule.ts';
 import { rankNames, switchNames } from '../../networks/routing/fabric-of.ts';
 import { failed } from '../point-result.ts';
 import { bytesOfChunks, type Prepared, prepareKind, prepareSchedule } from '../prepare.ts';
+import { NO_SINGLE_SCHEDULE } from './across-groups.ts';
 import { chooseLanes } from './choose-lanes.ts';
 import { formsOfJob } from './job-forms.ts';
 import { jobNetworkFor, prepareJobNetwork } from './job-network.ts';
@@ -37,6 +38,7 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
   const spec = withDelegate(given, catalog);
   const { topology, size, collective, imbalance = 1 } = spec;
   if (spec.messages) return failed({ code: 'run/file', message: 'a list of messages can only be written as a trace' });
+  if (spec.across) return failed(NO_SINGLE_SCHEDULE);
   const written = prepareJobNetwork(catalog, topology);
   if (!written.ok) return written;
   const rule = byLinksOf(catalog, spec.algorithm, collective);

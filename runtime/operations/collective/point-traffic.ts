@@ -6,11 +6,11 @@ import type { Network } from '../../api/network.ts';
 import type { PointTraffic } from '../../api/point-details.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { countTraffic } from '../../collectives/schedule/cable-traffic.ts';
+import { ranksOfPlacement } from '../../networks/jobs/job-router.ts';
 import { cablesOf, MOST_DRAWN_LINKS } from '../../networks/routing/cables.ts';
 import { fabricOf, hasLayers, vertexNames } from '../../networks/routing/fabric-of.ts';
 import { pictureOfNetwork } from '../../networks/routing/picture-of.ts';
 import { utilizationPerSide } from '../../networks/routing/utilization.ts';
-
 import { failed } from '../point-result.ts';
 import { type Prepared, prepareKind } from '../prepare.ts';
 import { fabricTraffic } from './fabric-traffic.ts';
@@ -21,9 +21,9 @@ import { createAllReduceRunner } from './run-all-reduce.ts';
 export function pointTraffic(catalog: Catalog, spec: AllReduceSpec): Prepared<PointTraffic> {
   if (spec.groups)
     return failed({ code: 'run/failed', message: 'traffic is not counted when several process groups communicate' });
-  const { topology, routes, beside, messages } = spec;
+  const { topology, routes, beside, messages, across } = spec;
   const kind = prepareKind(catalog, 'topology', topology);
-  const isOnFabric = routes || beside || messages || (kind.ok && hasLayers(fabricOf(kind.value)));
+  const isOnFabric = routes || beside || messages || across || (kind.ok && hasLayers(fabricOf(kind.value)));
   const winners: Winner[] = [];
   const run = createAllReduceRunner(catalog, { hasLinkBusy: true })(
     spec,
@@ -38,13 +38,16 @@ export function pointTraffic(catalog: Catalog, spec: AllReduceSpec): Prepared<Po
   };
   const [{ onFabric, label = spec.algorithm.label } = {}] = winners;
   if (onFabric) {
-    const { cables, fabric, jobs } = onFabric;
+    const { cables, fabric, jobs, lines, nOwn } = onFabric;
     if (cables.shape.nLinks > MOST_DRAWN_LINKS)
       return failed({ code: 'run/failed', message: 'the network is too large to draw' });
-    const named = [spec, ...(beside ?? [])].map(({ collective = 'allReduce', algorithm }, nth) => {
-      const { network, vertices } = jobs[nth].job.placement;
-      const ranks = Array.from({ length: network.shape.nRanks }, (_, rank) => vertices?.[rank] ?? rank);
-      return { name: `job ${nth + 1}`, does: `${infoOf(collective).word} using ${algorithm.label}`, ranks };
+    const named = lines.map(({ collective = 'allReduce', algorithm }, nth) => {
+      const ranks = ranksOfPlacement(jobs[nth].job.placement);
+      return {
+        name: `${across && nth < nOwn ? 'group' : 'job'} ${nth + 1}`,
+        does: `${infoOf(collective).word} using ${algorithm.label}`,
+        ranks,
+      };
     });
     const picture = {
       ...pictureOfNetwork(fabric.cables.label, cables, vertexNames(fabric.cables)),

@@ -31,6 +31,14 @@ export function createTrafficCounter(catalog: Catalog): (spec: AllReduceSpec) =>
   const run = createAllReduceRunner(catalog);
   return (given) => {
     const spec = withDelegate(given, catalog);
+    if (spec.across) {
+      let winner: Winner | undefined;
+      const result = run(spec, (found) => {
+        winner = found;
+      });
+      if (!result.ok) return result;
+      if (winner?.onFabric) return trafficOnFabric(winner.onFabric, result.metrics.time ?? 0);
+    }
     const prepared = collectives.prepare(spec);
     if (!prepared.ok) return prepared;
     const { network, size, isChosen, candidates, orderOf, runnableOf } = prepared.value;
@@ -59,13 +67,17 @@ export function createTrafficCounter(catalog: Catalog): (spec: AllReduceSpec) =>
 }
 
 export function trafficOnFabric(
-  { cables, faults, jobs }: NonNullable<Winner['onFabric']>,
+  { cables, faults, jobs, nOwn }: NonNullable<Winner['onFabric']>,
   time: number,
 ): Prepared<LinkTraffic> {
-  const [{ job, size }] = jobs;
-  const isRerouted = faults
-    .filter(({ after, reroute, until }) => after + reroute < Math.min(time, until))
-    .some((fault) => job.flowsAt(speedsUnder(cables, [fault])).some((flows, i) => flows !== job.flows[i]));
-  if (isRerouted) return failed({ code: 'run/failed', message: REROUTED });
-  return { ok: true, value: { network: cables, bytes: linkShares(job).map((share) => share * size) } };
+  const known = faults.filter(({ after, reroute, until }) => after + reroute < Math.min(time, until));
+  const bytes = new Float64Array(cables.from.length);
+  for (const { job, size } of jobs.slice(0, nOwn)) {
+    const isRerouted = known.some((fault) =>
+      job.flowsAt(speedsUnder(cables, [fault])).some((flows, i) => flows !== job.flows[i]),
+    );
+    if (isRerouted) return failed({ code: 'run/failed', message: REROUTED });
+    for (const [link, share] of linkShares(job).entries()) bytes[link] += share * size;
+  }
+  return { ok: true, value: { network: cables, bytes } };
 }

@@ -9,9 +9,10 @@ import { inverse } from '../../networks/arrange/arrange.ts';
 import { linksBeside, numberWithClients } from '../../networks/jobs/clients-beside.ts';
 import { fallbackLinksOf, withFallbackPaths } from '../../networks/jobs/fallback-paths.ts';
 import { placedShape, placedVertices } from '../../networks/jobs/placed-network.ts';
+import { withRanks, withSharing } from '../collective/some-ranks.ts';
 import { firstError } from '../prepare.ts';
+import { cachedNetwork } from './cached-network.ts';
 import type { Cabling } from './network-history.ts';
-import { cachedNetwork, withRanks, withSharing } from './placed-kinds.ts';
 import { substituteAlgorithm } from './reduction-times.ts';
 import { subnetworksOf } from './subnetwork.ts';
 import { listedNetwork, ROUND_ENGINE } from './unlisted-kinds.ts';
@@ -28,6 +29,8 @@ export interface Placement extends Pick<AllReduceSpec, 'topology' | 'algorithm' 
   readonly numberOf?: Int32Array;
   /** Why `algorithm` runs instead of the named one. */
   readonly substitution?: string;
+  /** Whether the named algorithm has chosen `algorithm` for all groups. */
+  readonly isChosen?: true;
   /** An approximation that the results must name. */
   readonly note?: string;
   /** By link: among how many groups its bandwidth is divided; 1 if absent. */

@@ -19,7 +19,7 @@ const PARTS: readonly (readonly [RegExp, Part])[] = [
   [/^(optimizer|algorithm|division|overlap|routes)\b/, 'method'],
   [/^workers\.(aggregator|barrier|compress|division|errorFeedback|feedback)/, 'method'],
   [/^(problem|workload)\.batch$/, 'batch'],
-  [/^(size|messages|workload|tokens|untilLoss|until|problem\.data|workers\.gradient)\b|^problem$/, 'work'],
+  [/^(size|messages|operation|workload|tokens|untilLoss|until|problem\.data|workers\.gradient)\b|^problem$/, 'work'],
   [/^workers\.attack\b/, 'other'],
   [/^(topology|workers)\b/, 'system'],
   [/^(stop|steps|within|epochs|\w+Budget)$/, 'budget'],

@@ -50,7 +50,7 @@ const OWN_NAMES = new Map([
 type Used = ComparedAlgorithms['used'][number];
 
 export function ncclRunsOf(report: ExperimentReport): NcclRuns {
-  const { collective, used, ...compared } = report.algorithms ?? algorithmsInLabels(report);
+  const { collective, used, isMixed, ...compared } = report.algorithms ?? algorithmsInLabels(report);
   const known = ALGORITHMS[collective] ?? [];
   const usedAt = new Map(used.map((one) => [JSON.stringify(one.at), one]));
   const nChannelCounts = (kind: string): number =>
@@ -63,7 +63,9 @@ export function ncclRunsOf(report: ExperimentReport): NcclRuns {
     return [{ row, time: row.time, label: ran.label, ...settings }];
   });
   const { word, name } = COLLECTIVES[collective];
-  const problem = known.length === 0 && `NCCL has no choice of algorithms for the ${name}`;
+  const problem = isMixed
+    ? 'settings for NCCL need one collective on all ranks; write its keyword, and `placed` instead of `across`'
+    : known.length === 0 && `NCCL has no choice of algorithms for the ${name}`;
   return { ...compared, operation: word, ...(problem && { problem }), runs };
 }
 

@@ -1,22 +1,13 @@
-/** The unlisted topologies that run a collective of a training as a placed job. */
-import { type BoundKind, type Catalog, defineTopology, type TopologyDescriptor } from '../../api/descriptor.ts';
+/** The unlisted topology that runs the collective of a group as a placed job. */
+import { type Catalog, defineTopology } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
-import type { Network } from '../../api/network.ts';
-import { createLruCache } from '../../base/numbers/lru-cache.ts';
-import { withClientsBeside } from '../../networks/jobs/clients-beside.ts';
 import { withSharedLinks } from '../../networks/jobs/fallback-paths.ts';
 import { placedCluster, placedNetwork, placedShape, placedVertices } from '../../networks/jobs/placed-network.ts';
-import { fabricOf } from '../../networks/routing/fabric-of.ts';
-import { prepareKind } from '../prepare.ts';
-import { required } from './network-history.ts';
 
-/** With spaces, so that no other kind has these names. */
+/** With a space, so that no other kind has this name. */
 const SOME_RANKS = 'some ranks';
-const CACHED_NETWORK = 'cached network';
 
 export const UNLISTED = { summary: '', doc: '', cites: [], examples: [] };
-
-const MAX_CACHED_NETWORKS = 4;
 
 /** With `keepsRoutes`, messages take the routes of `network`, which rules out the fast paths of symmetric schedules. */
 export const withRanks = (network: KindValue, ranks: readonly number[], keepsRoutes: boolean): KindValue => ({
@@ -37,17 +28,6 @@ export const withForwarding = (placed: KindValue): KindValue | undefined =>
   placed.kind === SOME_RANKS && !placed.args.forwards
     ? { ...placed, args: { ...placed.args, forwards: true } }
     : undefined;
-
-/**
- * The same network, checked and built once for all rounds. Merged switches stay merged, so that links have the numbers
- * that the clock uses. For `beside`, see `withClientsBeside`.
- */
-export const cachedNetwork = (topology: KindValue, beside: readonly number[] = []): KindValue => ({
-  category: 'topology',
-  kind: CACHED_NETWORK,
-  label: topology.label,
-  args: { json: JSON.stringify({ topology, beside }) },
-});
 
 export const someRanks = defineTopology({
   ...UNLISTED,
@@ -71,32 +51,8 @@ export const someRanks = defineTopology({
   },
 });
 
-interface Built {
-  readonly kind: BoundKind<TopologyDescriptor>;
-  readonly network: Network;
-  readonly hasClients: boolean;
-}
-
-export function cachedNetworkKind(catalog: Catalog): TopologyDescriptor {
-  const cache = createLruCache<Built>(MAX_CACHED_NETWORKS, () => 1);
-  const built = (json: string): Built =>
-    cache.get(json, () => {
-      const { topology, beside } = JSON.parse(json) as { topology: KindValue; beside: readonly number[] };
-      const kind = required(prepareKind(catalog, 'topology', topology));
-      const network = kind.descriptor.build(kind.values);
-      const hasClients = beside.length > 0;
-      return { kind, hasClients, network: hasClients ? withClientsBeside(network, beside) : network };
-    });
-  return defineTopology({
-    ...UNLISTED,
-    name: CACHED_NETWORK,
-    params: { json: { kind: 'text', doc: '' } },
-    fabric: ({ json }) => ({ routing: fabricOf(built(json).kind).routing }),
-    shape: ({ json }) => built(json).network.shape,
-    cluster({ json }) {
-      const { kind, hasClients } = built(json);
-      return hasClients ? undefined : kind.descriptor.cluster?.(kind.values);
-    },
-    build: ({ json }) => built(json).network,
-  });
-}
+export const withSomeRanks = (catalog: Catalog): Catalog => ({
+  ...catalog,
+  find: ((category, name) =>
+    category === 'topology' && name === SOME_RANKS ? someRanks : catalog.find(category, name)) as Catalog['find'],
+});
