@@ -21,7 +21,17 @@ import {
   whereInLoop,
 } from './misplaced-forms.ts';
 import { misspeltUnitAt } from './misspelt-unit.ts';
-import { assignmentWithoutLet, flagsOfProgram, lineOfYaml, loopOfPython, nameWithDashes, numberInWords, tokensInArgument, unsupportedUpdate, listedCollective } from './other-tools.ts';
+import {
+  assignmentWithoutLet,
+  flagsOfProgram,
+  lineOfYaml,
+  listedCollective,
+  loopOfPython,
+  nameWithDashes,
+  numberInWords,
+  tokensInArgument,
+  unsupportedUpdate,
+} from './other-tools.ts';
 import {
   aliasWithParameters,
   bodyWordInOtherWords,

@@ -53,8 +53,9 @@ describe('syncline new experiment', () => {
   itLong('writes files without errors, whose claims hold', () => {
     return inFolder({}, async ({ path: folder, call }) => {
       for (const { name, files } of templates) {
+        const missing = files.filter((file) => !existsSync(path.join(folder, file)));
         const { code, stdout } = await call(['new', 'experiment', name]);
-        assert.deepEqual([code, stdout], [0, `${files.join('\n')}\n\nnext: syncline run ${files[0]}\n`]);
+        assert.deepEqual([code, stdout], [0, `${missing.join('\n')}\n\nnext: syncline run ${files[0]}\n`]);
         assert.deepEqual(await call(['check', files[0]]), {
           code: 0,
           stdout: '',

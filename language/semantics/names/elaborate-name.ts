@@ -11,6 +11,7 @@ import { LIST_CALLS } from '../../../runtime/base/expr/list-functions.ts';
 import { sameValue } from '../../../runtime/base/expr/same-value.ts';
 import { findCall, namesIn } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
+import { messageListHint } from '../../syntax/other-tools.ts';
 import { nameInBody } from '../bodies/declare-local.ts';
 import { declaredKind } from '../bodies/declared-kinds.ts';
 import { elaborateFnBody } from '../bodies/elaborate-fn.ts';
@@ -26,7 +27,7 @@ import { elaborateWordName } from '../methods/elaborate-word.ts';
 import { unknownWord } from '../methods/unknown-word.ts';
 import { metricOfOtherLines } from '../operations/metric-of-other-lines.ts';
 import { isOfWholeRun, mayBeMetricOfModel, metricsAt, metricsOf } from '../operations/metrics-of.ts';
-import { describeType, kindType, numberOf, UNKNOWN } from '../types.ts';
+import { COLLECTIVE, describeType, kindType, numberOf, UNKNOWN } from '../types.ts';
 import { canonicalText } from '../values/canonical-text.ts';
 import { defaultKind, kindWithDefaults } from '../values/elaborate-call.ts';
 import { elaborateCurveValue } from '../values/elaborate-curve-value.ts';
@@ -506,7 +507,12 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
     const same = words.find((word) => word.toLowerCase() === name.toLowerCase());
     const axes = axesOf(AstUtils.getContainerOfType(node, ast.isExperiment)).flatMap((axis) => axis.name ?? []);
     const near = [...nearestOptions(name, expected.type.words), ...nearest(name, axes)];
-    const guess = near.length > 0 && near.length < words.length ? `; did you mean ${orList(near)}?` : '';
+    const listed = expected.type === COLLECTIVE && messageListHint(name);
+    const guess = listed
+      ? `; or ${listed}`
+      : near.length > 0 && near.length < words.length
+        ? `; did you mean ${orList(near)}?`
+        : '';
     const issue = simpleError(
       'name/unknown',
       `${expected.what} has no option \`${name}\``,

@@ -1,7 +1,7 @@
 /** Times placed jobs that start together, until the last one has ended. Only jobs that share links are simulated together. */
 import type { Catalog } from '../../api/descriptor.ts';
-import type { Surroundings } from '../../engines/fabric/fabric-run.ts';
 import type { Network } from '../../api/network.ts';
+import type { Surroundings } from '../../engines/fabric/fabric-run.ts';
 import { pipelined } from '../../engines/fabric/job.ts';
 import type { SizedJob } from '../../engines/fabric/job-state.ts';
 import { routeJob } from '../../engines/fabric/routed-job.ts';

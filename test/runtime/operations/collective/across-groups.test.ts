@@ -49,14 +49,17 @@ describe('a collective across groups', () => {
       const random = createStream(seed, 0, 'groups');
       const oneOf = (items: readonly string[]): string => items[random.integer(items.length)];
       const free = [...Array(16).keys()];
-      const groups = [0, 1, 2].map(() => `[${Array.from({ length: 2 + random.integer(4) }, () => free.splice(random.integer(free.length), 1))}]`);
+      const groups = [0, 1, 2].map(
+        () => `[${Array.from({ length: 2 + random.integer(4) }, () => free.splice(random.integer(free.length), 1))}]`,
+      );
       const network = oneOf(['pod', 'h100(2)', 'leafSpine(4, 4, 2, bandwidth: 1 GB/s)', 'linkFault(pod, 0, 1)']);
       const word = oneOf(['allreduce', 'allgather', 'broadcast']);
       const algorithm = oneOf(['ring', 'nccl']);
       const line = `${word} 1 GB on ${network} across [${groups}] using ${algorithm}`;
       const jobs = groups.map((ranks) => `${word} 1 GB on placed(${network}, ${ranks}) using ${algorithm}`);
       const times: number[] = [];
-      for (const job of jobs) times.push(await timeOf([job, ...jobs.filter((other) => other !== job)].join('\nbeside ')));
+      for (const job of jobs)
+        times.push(await timeOf([job, ...jobs.filter((other) => other !== job)].join('\nbeside ')));
       const [{ metrics }] = await run(line);
       assertNear(metrics.time, Math.max(...times), 0.01, line);
       assert.ok(Number(metrics.efficiency) <= 1 + 1e-9, line);
@@ -65,7 +68,8 @@ describe('a collective across groups', () => {
 
   it('is explained and drawn with all groups, but has no single schedule', async () => {
     const experiment = await experimentOf('allreduce 1 GB on racks across pairs using ring', DECLARATIONS);
-    const ask = (question: object) => JSON.parse([...pointAnswer(experiment, { axes: {}, ...question }, builtinCatalog)].join(''));
+    const ask = (question: object) =>
+      JSON.parse([...pointAnswer(experiment, { axes: {}, ...question }, builtinCatalog)].join(''));
     const { limitingLinks } = ask({ explains: 'withNetwork' }).explanation;
     assertNear(limitingLinks[0].bytes, 4e9);
     assert.equal(ask({ wantsTraffic: true }).picture.jobs.length, 4);
