@@ -34,6 +34,8 @@ const MOST_LINKS = 200_000;
 export interface Pair extends Sent {
   readonly topology: KindValue;
   readonly algorithm: KindValue;
+  /** One of the groups after `across`. Only `otherPairsOf` lists these. */
+  readonly ranks?: readonly number[];
   /** The axes that topology and algorithm read at a point with this pair, such as `p = 22`. */
   readonly point?: string;
   /** B: the smallest message, at least 1 B, of the points with this pair. */
@@ -49,9 +51,9 @@ export interface Pair extends Sent {
 }
 
 /** One entry per pair and collective. */
-export const pairsOf = perObjectInSteps('pairs', (experiment: Experiment, catalog: Catalog) =>
-  pairsOfRun(experiment, experiment.run, catalog),
-);
+export const pairsOf = perObjectInSteps('pairs', function* (experiment: Experiment, catalog: Catalog): Listing<Pair> {
+  return 'across' in experiment.run ? [] : yield* pairsOfRun(experiment, experiment.run, catalog);
+});
 
 /** A pair that an experiment does not measure by itself. */
 export interface OtherPair extends Pair {
@@ -59,7 +61,7 @@ export interface OtherPair extends Pair {
   readonly job?: number;
 }
 
-/** The pairs of `beside` lines, and the pairs of a training whose algorithm is written in the language. */
+/** The pairs of groups and of `beside` lines, and the pairs of a training whose algorithm is written in the language. */
 export function* otherPairsOf(experiment: Experiment, catalog: Catalog): Listing<OtherPair> {
   const { run } = experiment;
   if (isOperation('train', run) || isOperation('pretrain', run)) {
@@ -73,6 +75,7 @@ export function* otherPairsOf(experiment: Experiment, catalog: Catalog): Listing
   }
   const pairs: OtherPair[] = [];
   if (!isOperation('allreduce', run)) return pairs;
+  if (run.across) pairs.push(...(yield* pairsOfRun(experiment, run, catalog)));
   for (const [job, line] of (run.beside ?? []).entries()) {
     const own = yield* pairsOfRun(experiment, { ...line, sentence: 'allreduce', engine: run.engine }, catalog);
     pairs.push(...own.map((pair) => ({ ...pair, job })));
@@ -109,10 +112,10 @@ function* pairsOfRun(experiment: Experiment, run: Experiment['run'], catalog: Ca
           ...(listsMessages && { listsMessages }),
         };
         const bytes = value(size) as number;
-        const networks = across ? networksOfGroups(pair.topology, value(across) as ListedGroups) : [pair.topology];
-        return networks.map((network) => ({
+        const groups = across ? oneOfEachSize(value(across) as ListedGroups) : [undefined];
+        return groups.map((ranks) => ({
           ...pair,
-          topology: network,
+          ...(ranks && { ranks }),
           ...collectiveField(collectiveAt(job, value)),
           ...(routes && { isRouted: true }),
           least: bytes >= 1 ? bytes : NOTHING,
@@ -148,27 +151,20 @@ function* pairsOfRun(experiment: Experiment, run: Experiment['run'], catalog: Ca
   return [...pairs.values()];
 }
 
-/** One group of each size; the run proves the others. */
-function networksOfGroups(network: KindValue, groups: ListedGroups): readonly KindValue[] {
-  const bySize = new Map(groups.filter(({ length }) => length > 1).map((ranks) => [ranks.length, ranks]));
-  return [...bySize.values()].map((ranks) => ({
-    category: 'topology',
-    kind: 'placed',
-    label: `placed(${network.label}, [${ranks.join(', ')}])`,
-    args: { network, ranks },
-  }));
-}
-
+/** The run proves the other groups. */
+const oneOfEachSize = (groups: ListedGroups): ListedGroups => [
+  ...new Map(groups.filter(({ length }) => length > 1).map((ranks) => [ranks.length, ranks])).values(),
+];
 /** The smallest message size of a pair that sends nothing. */
 const NOTHING = Number.POSITIVE_INFINITY;
 
-export const keyOfPair = ({ topology, algorithm, collective, groups, isSized, least }: Pair): string =>
+export const keyOfPair = ({ topology, algorithm, collective, groups, ranks, isSized, least }: Pair): string =>
   contentKey(
     'pair',
     topology,
     algorithm,
     collective ?? null,
-    groups?.size ?? null,
+    ranks?.join() ?? groups?.size ?? null,
     groups?.across ? 'across' : null,
     isSized ? String(least) : null,
   );

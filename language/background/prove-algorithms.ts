@@ -17,6 +17,7 @@ import { partOf } from '../../runtime/collectives/schedule/collective-schedule.t
 import { describeGroups, inAllGroups } from '../../runtime/collectives/schedule/in-groups.ts';
 import { faultAs, firstTransfer, verifiedAs } from '../../runtime/collectives/schedule/own-collective.ts';
 import { irregularStructure } from '../../runtime/networks/arrange/irregular-structure.ts';
+import { placedNetwork } from '../../runtime/networks/jobs/placed-network.ts';
 import * as ast from '../generated/ast.ts';
 import { contentKey } from '../queries/keys.ts';
 import { spotInBody } from '../semantics/bodies/spot-in-body.ts';
@@ -84,13 +85,14 @@ export const PROOF: PortableWork<Pair & { readonly collective: Collective }, Fin
 
 function issueOf(
   { code, message, hint, severity = 'error', ...place }: Finding,
-  { topology, algorithm, groups, point, isSized, least }: Pair,
+  { topology, algorithm, groups, ranks, point, isSized, least }: Pair,
   operation: Operation,
 ): BackgroundIssue {
   const model = wholeModel(operation);
   const spot = model && spotInBody(algorithm, place, { model });
   const size = isSized && Number.isFinite(least) ? ` for ${formatQuantity(least, 'B')}` : '';
-  const among = `\`${algorithm.label}\` on \`${topology.label}\`${groups ? ` ${describeGroups(groups)}` : ''}${point ? ` at ${point}` : ''}${size}`;
+  const group = ranks ? ` in a group of ${ranks.length} ranks` : '';
+  const among = `\`${algorithm.label}\` on \`${topology.label}\`${groups ? ` ${describeGroups(groups)}` : ''}${group}${point ? ` at ${point}` : ''}${size}`;
   return {
     ...simpleError(code, message, hint),
     // A training may never reduce over the whole network, as with `participation`.
@@ -105,9 +107,12 @@ function* proveOnAnyNodes(
   pair: Pair & { readonly collective: Collective },
   catalog: Catalog,
 ): Generator<void, Finding | undefined, void> {
-  const found = yield* prove(pair, catalog);
+  const whole = pair.ranks && pair.algorithm.body && smallNetwork(pair.topology, catalog);
+  const ofGroup = whole && pair.ranks && placedNetwork(whole, pair.ranks);
+  if (pair.ranks && !ofGroup) return undefined;
+  const found = yield* prove(pair, catalog, ofGroup);
   if (found?.code === REDUNDANT_COPY_CODE) return found;
-  const network = found && pair.algorithm.body && smallNetwork(pair.topology, catalog);
+  const network = found && pair.algorithm.body && (ofGroup ?? smallNetwork(pair.topology, catalog));
   if (!network?.placement) return found;
   const { partialNodes } = irregularStructure(network.placement.whole, network.placement.ranks);
   return partialNodes ? yield* prove(pair, catalog, { ...network, shape: { ...network.shape, partialNodes } }) : found;
