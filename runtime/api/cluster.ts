@@ -55,6 +55,8 @@ export interface ClusterRun extends ClusterTimes {
   readonly sent: number;
   /** `true` if a simulation of every message would give a different time. */
   readonly isEstimate?: true;
+  /** What the result should say about the limits of the model. */
+  readonly notes?: readonly string[];
 }
 
 /**

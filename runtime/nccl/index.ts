@@ -12,6 +12,7 @@ export { keepOfInspectorLog, readInspectedTraining } from './logs/inspected-trai
 export { cutRowFindings, LOG_PARAMS } from './logs/log-params.ts';
 export { type NcclPoint, type NcclRun, readNcclLog } from './logs/read-nccl-log.ts';
 export { keepOfNcclLog } from './logs/read-tables.ts';
+export { channelLimitNotes } from './model/channel-limit.ts';
 export { clusterTime } from './model/cluster-time.ts';
 export { FITTED as NCCL_CONSTANTS } from './model/constants.ts';
 export { type Conditions, PAYLOAD, protocolsOf, SHARES } from './model/costs.ts';

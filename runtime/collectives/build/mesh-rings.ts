@@ -20,6 +20,9 @@ export function meshRings(nRanks: number): readonly Int32Array[] {
   return found;
 }
 
+/** The fewest rings that load all links equally. On 4 and 6 ranks, they use each link twice. */
+export const ringsToFillMesh = (nRanks: number): number => (nRanks === 4 || nRanks === 6 ? 2 : 1) * (nRanks - 1);
+
 /** Each stride that visits all ranks is a ring. */
 function ringsOfStrides(nRanks: number): readonly Int32Array[] {
   return successorsByStride(nRanks).flatMap((next) => ringOf(next) ?? []);

@@ -1,5 +1,8 @@
 /** The time of NCCL on a cluster of equal nodes, from the formula of `time-law.ts`. */
 import type { Cluster, ClusterMessage, ClusterRun } from '../../api/cluster.ts';
+import { ringsToFillMesh } from '../../collectives/build/mesh-rings.ts';
+import { channelLimitNotes } from './channel-limit.ts';
+import { FITTED } from './constants.ts';
 import { type Conditions, rounded } from './costs.ts';
 import { type NcclMachine, nRanksOf } from './machine.ts';
 import { fabricOfSwitch } from './machine-of-network.ts';
@@ -28,6 +31,10 @@ export function machineOfCluster(cluster: Cluster): NcclMachine {
   };
 }
 
+/** Whether the cluster is one full mesh, and this number of rings can load all its cables equally. */
+const fillsMesh = ({ nodes, gpus, inside }: Cluster, limit: number): boolean =>
+  nodes === 1 && inside === 'cables' && limit > 0 && limit >= ringsToFillMesh(gpus);
+
 /** For two ranks or more. */
 export function clusterTime(
   cluster: Cluster,
@@ -40,7 +47,10 @@ export function clusterTime(
   // Only an all-to-all sends more from one unit to others than a single card does.
   const ofSpines =
     units && collective === 'allToAll' ? (units.oversubscription * (nodes - units.nodes)) / (nodes - 1) : 1;
-  const shared = { ...conditions, share: 1 / Math.max(1, ofSpines) };
+  const { channels: limit = 0, constants = FITTED } = conditions;
+  const channels = fillsMesh(cluster, limit) ? undefined : conditions.channels;
+  const notes = channelLimitNotes(machine, limit, constants.reach);
+  const shared = { ...conditions, channels, share: 1 / Math.max(1, ofSpines) };
   const { time, chosen, way, traffic, inside, card } = detailedTimeOf(machine, collective, size, shared, imbalance);
   const { most, mean, nInside, nBetween } = traffic;
   const nRanks = nRanksOf(machine);
@@ -57,6 +67,7 @@ export function clusterTime(
     mostBusy: { inside: most.inside * inside, card: most.card * card },
     meanBusy: { inside: mean.inside * inside, card: mean.card * card },
     sent: nRanks * size * ofRank[kind],
-    ...((units || isSearched || conditions.channels !== undefined) && { isEstimate: true }),
+    ...((units || isSearched || channels !== undefined) && { isEstimate: true }),
+    ...(notes.length > 0 && { notes }),
   };
 }

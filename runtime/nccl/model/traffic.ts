@@ -27,7 +27,7 @@ export interface Traffic {
 function loadOfChannels({ gpus, nodes, fabric }: NcclMachine, channels: number | undefined): Load {
   if (nodes === 1) {
     const isMesh = fabric === 'cables' && channels !== undefined;
-    return { inside: isMesh ? ((gpus - 1) * Math.ceil(channels / (gpus - 1))) / channels : 1, card: 0 };
+    return { inside: isMesh ? Math.max(1, (gpus - 1) / channels) : 1, card: 0 };
   }
   const n = channels ?? gpus;
   const card = Math.ceil(n / gpus) / n;

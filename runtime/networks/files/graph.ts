@@ -13,6 +13,8 @@ export interface Graph {
   readonly ranksPerNode?: number;
   /** The host of each rank, numbered from 0, if the file describes servers. */
   readonly hostOfRank?: readonly number[];
+  /** The vertex that joins the hosts, if these differ in size or their ranks are not consecutive. */
+  readonly switchBetweenHosts?: number;
   /** The graph with all switches and cables of the file, if some were merged. */
   readonly unmerged?: Graph;
   /** PCIe of a server whose GPUs are all connected without it. Its switches are numbered after all other vertices. */

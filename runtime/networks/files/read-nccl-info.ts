@@ -62,7 +62,8 @@ export function readNcclInfo(text: string): Graph {
   };
   const omittedPcie = { nSwitches: allNames.length - names.length, links: omitted.flatMap(linksOf) };
   const size = gpus.length / hosts.length;
-  const areBlocks = hosts.length > 1 && gpus.every(({ host }, i) => host === gpus[i - (i % size)]?.host);
+  const areBlocks =
+    hosts.length > 1 && Number.isInteger(size) && gpus.every(({ host }, i) => host === gpus[i - (i % size)]?.host);
   return {
     nRanks: gpus.length,
     nSwitches: names.length - gpus.length,
@@ -70,6 +71,7 @@ export function readNcclInfo(text: string): Graph {
     ...(omitted.length > 0 && { omittedPcie }),
     hostOfRank: gpus.map((gpu) => hosts.findIndex(({ host }) => host === gpu.host)),
     ...(areBlocks && { ranksPerNode: size }),
+    ...(!areBlocks && vertices.has(NETWORK) && { switchBetweenHosts: vertices.get(NETWORK) }),
     notes: missingHosts(text, gpus.length),
   };
 }

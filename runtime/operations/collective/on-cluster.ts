@@ -21,7 +21,6 @@ export interface RunOnCluster extends ClusterRun {
   readonly cluster: Cluster;
   /** Of the whole network. */
   readonly shape: NetworkShape;
-  readonly notes?: readonly string[];
 }
 
 type Request = Pick<
@@ -58,6 +57,7 @@ export function runOnCluster(catalog: Catalog, given: Request, changed?: Partial
   const run = fastestOf(way.runs);
   const [name, unused] = [request.algorithm.label, request.engine.label];
   const notes = [
+    ...(run.notes ?? []),
     ...(run.isEstimate || way.isEstimate ? [ESTIMATE] : []),
     ...(hasEngine
       ? [`\`${name}\` is timed by its closed form here, because the cluster is too large for \`${unused}\``]

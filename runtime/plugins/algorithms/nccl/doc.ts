@@ -48,21 +48,24 @@ bandwidth for data. In-network reduction (NVLS) achieves 85 % of the copy rate, 
 
 **Other collectives** An all-gather and a reduce-scatter go once around the rings.
 A broadcast and a reduce are a pipelined chain along each ring. An all-to-all and a \`sendrecv\` are a group of
-messages with \`Simple\`, with one startup and one latency, at ${percent(inSends)} of the rate of a ring.
+messages with \`Simple\`, with one startup and one latency, at ${percent(inSends)} of the rate of a ring. A \`sendrecv\` splits each message over all planes.
+So does an all-to-all of up to 64 ranks, if that is faster.
 
 **Networks** A server from \`fromFile\` is one node, with the costs of PCIe unless NVLinks connect the GPUs of the job.
 Elsewhere, nodes are detected from the links, as groups of ranks with faster links among themselves. If one switch connects all ranks, they are the
 GPUs of one node; in fat-trees, each rank is a node. On up to ${MOST_RANKS_SEARCHED} ranks, rings are searched on any cables, such as the NVLinks of a DGX-1; on up to ${MOST_RANKS_REPEATED}, the
 rings of one node are repeated in all nodes. As in NCCL, bandwidths choose the rings, so on irregular networks a faster cable can lead to a longer
 ring, and a tenth more time for small messages. With two or more \`channels\` on direct cables, the search is limited to that many rings, and a limit that costs no
-bandwidth changes nothing. On tori, meshes and rails, explicit channels take the rings that \`ring\` describes.
+bandwidth changes nothing, also on a full mesh. On tori, meshes and rails, explicit channels take the rings that \`ring\` describes.
+A grid with a faster dimension is also planned as one node, and the faster schedule runs. It only counts as a cluster if the faster cables have at least four
+times the bandwidth, and also form full meshes or have another latency.
 
 **Large clusters** On predefined machines and \`superpod\`, L and T have a closed form for any number of GPUs. On other networks they are counted
 from the messages; an all-reduce of more than about 350 GPUs then skips the rings, and says so. With \`fidelity analytic\`, \`flow\` or
 \`packet\`, this engine simulates the transfer of every message, on up to 256 GPUs of a predefined machine. T is then its time for rings,
 and the time of its busiest link for trees, chains and sends, whose schedules have fewer chunks than NCCL sends.
 
-**Not modelled**: fewer channels for small messages, NCCL's trees for small all-gathers (PAT), the overhead of each message of an
+**Not modelled**: the copy rate of a channel (a note says where \`channels\` would limit it), fewer channels for small messages, NCCL's trees for small all-gathers (PAT), the overhead of each message of an
 all-to-all, and limits of the sockets and PCIe, except in servers from \`fromFile\`.
 
 **Other libraries** Gaudi's HCCL exchanges all parts at once: use \`direct\`. RCCL is like NCCL.

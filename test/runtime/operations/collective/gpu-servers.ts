@@ -56,8 +56,8 @@ function pairXml(first: number): string {
   return `<cpu>${gpus.join('')}</cpu>`;
 }
 
-function pairsLog(host: string, firstRank: number): string {
-  const lines = [0, 1].flatMap((socket) => [
+function pairsLog(host: string, firstRank: number, sockets = [0, 1]): string {
+  const lines = sockets.flatMap((socket) => [
     `CPU/${socket} (1/2/-1)`,
     ...[2 * socket, 2 * socket + 1].flatMap((gpu) => [
       `+ PCI[25.0] - GPU/${gpu + 1}000 (${firstRank + gpu})`,
@@ -80,6 +80,7 @@ const FILES: Readonly<Record<string, string>> = {
   'pairs-rocm.txt': `Hops\n${pairsTable('0', '1', '3')}\nLink Type\n${pairsTable('0', 'XGMI', 'PCIE')}`,
   'pairs.log': pairsLog('a', 0),
   'two-hosts.log': `${pairsLog('a', 0)}\n${pairsLog('b', 4)}`,
+  'unequal-hosts.log': `${pairsLog('a', 0)}\n${pairsLog('b', 4, [0])}`,
   'zoo.gml': 'graph [\nnode [ id 0 ]\nnode [ id 1 ]\nedge [ source 0 target 1 LinkSpeedRaw 10000000000.0 ]\n]',
 };
 

@@ -31,6 +31,16 @@ describe('two NVLink pairs on two sockets', () => {
     assertTime(`allreduce 1 GB on ${TABLE} using hierarchical`, 1 / 300 + 1 / 25));
 });
 
+describe('a log of hosts with four and two GPUs', () => {
+  itLong('has the nodes that the same GPUs have on equal hosts', async () => {
+    const part = 'placed(fromFile("./two-hosts.log"), [0, 1, 2, 3, 4, 5])';
+    for (const line of ['allreduce 8 B', 'allgather 1 GB', 'sendrecv 8 B']) {
+      const { time } = await runOnServers(`${line} on ${part} using nccl(transport: efa)`);
+      await assertTime(`${line} on fromFile("./unequal-hosts.log") using nccl(transport: efa)`, time);
+    }
+  });
+});
+
 describe('two jobs across the sockets of a DGX-1V', () => {
   itLong('halve the bandwidth of each other', async () => {
     const { metrics } = await runOnServers(`allreduce 256 MB on placed(server, [0, 5]) using nccl
