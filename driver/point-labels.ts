@@ -25,9 +25,8 @@ export const labelOf = (points: NumberedPoints, point: number): string =>
     .map(({ name, text }) => `${name} = ${text}`)
     .join(', ');
 
-/** One line for each of the first points, each after a line break. */
-export function listPoints(points: NumberedPoints): string {
-  const length = Math.min(points.nPoints, MAX_LISTED);
-  const lines = Array.from({ length }, (_, point) => `\n  --point ${point}  ${labelOf(points, point)}`);
-  return lines.join('') + (points.nPoints > MAX_LISTED ? '\n  ...' : '');
+/** One line for each of the first points, each after a line break. `among` has their numbers. */
+export function listPoints(points: NumberedPoints, among = [...Array(points.nPoints).keys()]): string {
+  const lines = among.slice(0, MAX_LISTED).map((point) => `\n  --point ${point}  ${labelOf(points, point)}`);
+  return lines.join('') + (among.length > MAX_LISTED ? '\n  ...' : '');
 }

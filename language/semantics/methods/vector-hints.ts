@@ -1,4 +1,5 @@
 /** Hints for a vector in the place of something else, and the other way round. */
+import { AstUtils } from 'langium';
 import type { AnyDescriptor } from '../../../runtime/api/descriptor.ts';
 import * as ast from '../../generated/ast.ts';
 import { sourceText } from '../context.ts';
@@ -12,6 +13,8 @@ export function numberState(node: ast.Expression | undefined): string | undefine
     return numberState(node.left) ?? numberState(node.right);
   const state = ast.isNameReference(node) ? node.target?.ref : undefined;
   if (!ast.isState(state) || state.type || !ast.isNumberLiteral(state.value)) return undefined;
+  if (AstUtils.getContainerOfType(state, ast.isKindDeclaration)?.category === 'problem')
+    return `the weights of a problem are vectors: declare \`state ${state.name} = [${sourceText(state.value)}]\`, and read \`${state.name}[0]\``;
   const declared = `state ${state.name}: real = ${sourceText(state.value)}`;
   return `declare \`${declared}\` if it is a scalar, or reduce it to one: \`norm(${state.name})\``;
 }

@@ -227,6 +227,8 @@ optimizer steinImages(lr: positive, bandwidth: positive, group: group = trivial)
             figures[0] = Math.sqrt(square / particles);
           },
           present,
+          explainDivergence: () =>
+            'try a smaller `lr` for `svgd`: a narrow density, such as the posterior of many rows, needs small steps',
           measure: (out) => out.set(figures),
         };
       },

@@ -30,6 +30,8 @@ export function amountIn(cell: string): Amount | undefined {
       ? { ...inner, digits: `-${inner.digits}`, isParenthesized: true }
       : undefined;
   }
+  // Accounting programs also write the minus sign last.
+  if (/\d[.,]\d\d-$/.test(cell)) return amountIn(`(${cell.slice(0, -1)})`);
   const before = BEFORE.exec(cell);
   if (before) return money(before[1] + before[3], before[2]);
   const number = numberCellIn(cell);

@@ -94,10 +94,13 @@ function guessMark(
   if (delimiter === ',' && (isEnglish || amount.digits.includes(','))) return { mark: POINT };
   const others = columns.flatMap((column) => probesOf(column.cells).flatMap((cell) => amountIn(cell)?.digits ?? []));
   const { point, comma } = marksIn(others);
-  if (!point !== !comma) return { mark: point ? POINT : COMMA };
-  if (isEnglish || (delimiter === ',' && !amount.currency)) return { mark: POINT };
-  // Prices rarely have three decimals.
-  const [mark, other] = amount.digits.includes(',') ? [POINT, COMMA] : [COMMA, POINT];
+  const [thousands, decimals] = amount.digits.includes(',') ? [POINT, COMMA] : [COMMA, POINT];
+  const ofOthers = !point === !comma ? undefined : point ? POINT : COMMA;
+  if (ofOthers && (ofOthers === thousands || !amount.currency)) return { mark: ofOthers };
+  if (!ofOthers && (isEnglish || (delimiter === ',' && !amount.currency))) return { mark: POINT };
+  // Prices rarely have three decimals, least of all beside hundreds.
+  const hasHundreds = byRow.some((one) => one && /^-?\d{3}$/.test(one.digits));
+  const [mark, other] = ofOthers && !hasHundreds ? [decimals, thousands] : [thousands, decimals];
   const readings = `${numberIn(amount.digits, mark)}, but could be ${numberIn(amount.digits, other)}`;
   return { mark, warning: `\`${cells[row]}\` in the column \`${header}\` is read as ${readings}` };
 }
