@@ -1,6 +1,7 @@
 /** Lines that lack a word or a sign; the hint shows the complete form. */
 import { simpleError } from '../semantics/issues.ts';
 import { expecting, type SyntaxIssue, type SyntaxSpot } from './syntax-spot.ts';
+import { lineBefore } from './token.ts';
 
 /** `import clusters` */
 export function missingQuotes({ found, rule, message, wanted }: SyntaxSpot): SyntaxIssue | undefined {
@@ -17,7 +18,16 @@ const ORDERS: Readonly<Record<string, string>> = {
   Use: 'the line is `use kind(…) as name`',
 };
 
-export function orderOfOperation({ found, message, wanted, rule, previous }: SyntaxSpot): SyntaxIssue | undefined {
+export function orderOfOperation({
+  found,
+  message,
+  wanted,
+  rule,
+  previous,
+  text,
+}: SyntaxSpot): SyntaxIssue | undefined {
+  if (found?.image === 'across' && /^(?!.*\b(?:train|with)\b).*\S.*\bon\b.*\busing\b/.test(lineBefore(text, found)))
+    return simpleError('syntax', '`across` comes before `using`', 'write `on TOPOLOGY across GROUPS using ALGORITHM`');
   if (!found || !/^(on|using|with|steps|from|to|as)$/.test(wanted ?? '')) return undefined;
   const order = ORDERS[rule];
   if (order === undefined) return undefined;

@@ -1,6 +1,7 @@
 /** Builds charts as data: evaluates the figures of a chart and passes them to its kind, which arranges them. */
 
 import type { AxisInfo, ChartData, ChartDescriptor, ChartValue, SampleGroup } from '../api/chart.ts';
+import { isOperation } from '../api/operations.ts';
 import type { Chart, ChartArg, Experiment } from '../api/plan.ts';
 import type {
   ChartModel,
@@ -36,6 +37,7 @@ import { isLineOfTraining, requestedDrawing } from './curves/progress-line.ts';
 import { withNote } from './empty-note.ts';
 import { withEngines } from './engines/engine-marks.ts';
 import { figureCaption } from './figure-caption.ts';
+import { freeAxes } from './free-axes.ts';
 import { incompleteRuns } from './incomplete-runs.ts';
 import { countMissing, withGaps } from './missing-values.ts';
 import type { Results } from './results.ts';
@@ -160,6 +162,12 @@ const joinQuantities = (parts: readonly PlotData[]): PlotData => ({
   identities: parts.flatMap(({ identities }) => identities),
 });
 
+/** Different collectives are different tasks, so a table marks none of them as the best. */
+function rowsAreCollectives({ args: { row } }: Chart, { run, columns }: Experiment, { grid }: Results): boolean {
+  const operation = isOperation('allreduce', run) && run.operation;
+  return row?.is === 'axis' && operation ? [...freeAxes(operation, grid, columns)].includes(row.name) : false;
+}
+
 type DataOf = (chart: Chart, results: Results) => PlotData;
 
 function modelOf(
@@ -170,7 +178,9 @@ function modelOf(
   experiment: Experiment,
 ): ChartModel {
   const { facet, ...args } = chart.args;
-  const values = chartValues(withCommonAxis(chart), results);
+  const written = chartValues(withCommonAxis(chart), results);
+  const values =
+    written.best === 'auto' && rowsAreCollectives(chart, experiment, results) ? { ...written, best: 'none' } : written;
   if (facet?.is !== 'axis') {
     const plot = dataOf(chart, results);
     const model = plotOf(kind, values, plot, results, true);

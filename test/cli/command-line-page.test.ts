@@ -53,6 +53,10 @@ describe('docs/reference/command-line.md', () => {
   );
 });
 
+/** The runs that the examples of `syncline runs` list. */
+const STORED = `experiment fit { train softmaxRegression(iris) with sgd(1) for 20 steps }
+experiment sum { allreduce 1 MB on ring(4, bandwidth: 10 GB/s) using ring }`;
+
 describe('help', () => {
   const examples = Object.values(HELP)
     .flatMap((text) => [...text.matchAll(/^ {2}\$ syncline (.*)$/gm)].map(([, line]) => line))
@@ -62,9 +66,14 @@ describe('help', () => {
 
   for (const line of sample(examples, 12)) {
     it(`shows \`syncline ${line}\`, which works`, () =>
-      inFolder({}, async ({ call }) => {
+      inFolder({ 'a.syncline': STORED }, async ({ call }) => {
+        const needsStore = line.startsWith('runs');
+        if (needsStore) {
+          await call(['runs', 'init']);
+          await call(['run', 'a.syncline']);
+        }
         const quick = /^(run|test) /.test(line) && !line.includes('--quick') ? ['--quick'] : [];
-        const { code, stderr } = await call([...wordsOf(line), ...quick], asCommand);
+        const { code, stderr } = await call([...wordsOf(line), ...quick], needsStore ? {} : asCommand);
         assert.equal(code, 0, stderr);
       }));
   }

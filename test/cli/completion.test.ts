@@ -30,6 +30,8 @@ describe('syncline __complete', () => {
       'report',
       'runs',
       'test',
+      'weights',
+      'predictions',
       'plan',
       'explain',
       'schedule',

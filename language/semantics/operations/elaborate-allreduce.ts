@@ -9,8 +9,8 @@ import type { AllReduce, Job, WorkloadStep } from '../../../runtime/api/plan.ts'
 import type { OptionalSettings } from '../../../runtime/api/settings.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { collectiveField } from '../../../runtime/base/expr/collective-at.ts';
-import type * as ast from '../../generated/ast.ts';
-import { BROKEN, type Context, constantOf, type Elaborated } from '../context.ts';
+import * as ast from '../../generated/ast.ts';
+import { BROKEN, type Context, constantOf, type Elaborated, sourceText } from '../context.ts';
 import { expectationAt, MESSAGE_SIZE } from '../expectation.ts';
 import { outOfRange, simpleError } from '../issues.ts';
 import { describeType, fits, PURE_NUMBER, SIZE, type Type, tupleOf } from '../types.ts';
@@ -45,7 +45,7 @@ export function elaborateAllReduce(
 export function elaborateJob(node: ast.AllReduce, context: Context): Job | undefined {
   const collective = collectiveOf(node);
   const operation = node.operation && elaborateOperation(node.operation, context);
-  const across = node.groups && elaborateInPlace(node.groups, context).expr;
+  const across = node.groups && elaborateGroups(node.groups, context);
   const { type, expr: sent } =
     collective === 'sendReceive' ? elaborateSent(node.size, context) : elaborateInPlace(node.size, context);
   const topology = elaborateInPlace(node.topology, context).expr;
@@ -72,6 +72,15 @@ export function elaborateJob(node: ast.AllReduce, context: Context): Job | undef
     ...(across && { across }),
   };
   return isListed ? { ...job, messages: sent } : job;
+}
+
+function elaborateGroups(node: ast.Expression, context: Context): Expr | undefined {
+  if (!ast.isList(node) || node.items.length === 0 || !node.items.every(ast.isNumberLiteral))
+    return elaborateInPlace(node, context).expr;
+  const groups = `[${sourceText(node)}]`;
+  const message = '`across` takes a list of groups, found a list of ranks';
+  context.report({ ...simpleError('type/mismatch', message, `for one group, write \`${groups}\``), spot: { node } });
+  return undefined;
 }
 
 /** A constant gives the plan of the line with its keyword. */

@@ -146,7 +146,10 @@ function runGroups(
     onFabric: { fabric, network: collective.network, cables, faults, jobs: routed, lines, nOwn },
   });
   const results = run();
-  if (!results.ok) return results;
+  if (!results.ok) {
+    const { code, message } = results.failure;
+    return code === 'fabric/engine' ? failed({ code, message: `${message}; remove the \`fidelity\` line` }) : results;
+  }
   const slowest = slowestOf(results.value);
   const time = slowest.metrics.time ?? 0;
   const busy = new Float64Array(cables.from.length);

@@ -210,6 +210,7 @@ export function acrossFaults(
   load: Load,
   healthy: Load,
   start: number,
+  sharing?: Placement['sharing'],
 ): Load {
   const meanSpeeds = new Float64Array(first.network.from.length);
   for (const [phase, { faults }] of phases.entries()) {
@@ -221,7 +222,8 @@ export function acrossFaults(
   const needed = new Map(healthy.links.map((link, i) => [link, healthy.busy[i] / meanSpeeds[link]]));
   const busy = load.links.map((link, i) => {
     const time = needed.get(link) ?? Infinity;
-    return meanSpeeds[link] < 1 - 1e-9 && time <= load.time * (1 + 1e-9) ? time : load.busy[i];
+    const available = load.time / (sharing?.[link] ?? 1);
+    return meanSpeeds[link] < 1 - 1e-9 && time <= available * (1 + 1e-9) ? time : load.busy[i];
   });
   return { ...load, busy };
 }

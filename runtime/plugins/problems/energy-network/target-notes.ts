@@ -1,6 +1,7 @@
 /** Warns if the grid or the base density does not fit the samples of a table, as without standardization or with outliers. */
 import type { Note } from '../../../api/note.ts';
 import { formatQuantity } from '../../../base/index.ts';
+import { warningNote } from '../../../base/notes/note.ts';
 import type { Shares } from '../../../training/index.ts';
 
 /** The integral of the target over the grid may differ from 1 by this much. */
@@ -13,10 +14,10 @@ export function notesOnTarget({ points, heights, shares }: Shares, base: number)
   const mass = heights.reduce((sum, height) => sum + Math.exp(height), 0) * spacing ** 2;
   if (Math.abs(mass - 1) > MASS_TOLERANCE) {
     const text = `a grid spacing of ${formatQuantity(spacing, '', 2)} does not resolve the target, so the loss and its exact gradient are wrong; standardize the columns, remove outliers, or increase \`grid\` or \`width\``;
-    return [{ code: 'energy/coarse-grid', role: 'warning', text }];
+    return [warningNote('energy/coarse-grid', text)];
   }
   const radius = points.reduce((sum, [u, v], i) => sum + shares[i] * Math.hypot(u, v), 0);
   if (radius <= MAX_RADIUS * base) return [];
   const text = `the samples lie at a mean distance of ${formatQuantity(radius, '', 2)} from the origin, outside the base density; standardize the columns, or increase \`base\``;
-  return [{ code: 'energy/narrow-base', role: 'warning', text }];
+  return [warningNote('energy/narrow-base', text)];
 }

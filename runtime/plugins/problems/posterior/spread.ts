@@ -1,6 +1,7 @@
 /** Tests the width of a sample without knowing the truth, by Stein's identity: E[(x - mean) * gradient] = 1 in each coordinate. */
 import type { Note } from '../../../api/note.ts';
 import { formatQuantity } from '../../../base/index.ts';
+import { warningNote } from '../../../base/notes/note.ts';
 
 const TOLERANCE = 0.5;
 const STANDARD_ERRORS = 3;
@@ -44,18 +45,12 @@ export function notesOnSpread(particles: readonly Float64Array[], gradientAt: Gr
   const advice = isNarrow
     ? 'too concentrated; try more steps, or `wide: true` in `svgd` with a smaller step size'
     : 'too dispersed; try a smaller step size if the run is unstable, or else more steps';
-  return [
-    {
-      code: isNarrow ? 'posterior/narrow' : 'posterior/wide',
-      role: 'warning',
-      text: `the spread ratio is ${formatQuantity(ratio, '', 2)} instead of 1, so the particles are ${advice}`,
-      data: { ratio, severity: gap },
-    },
-  ];
+  const text = `the spread ratio is ${formatQuantity(ratio, '', 2)} instead of 1, so the particles are ${advice}`;
+  const data = { ratio, severity: gap };
+  return [isNarrow ? warningNote('posterior/narrow', text, data) : warningNote('posterior/wide', text, data)];
 }
 
-const ONE_PARTICLE: Note = {
-  code: 'posterior/one-particle',
-  role: 'warning',
-  text: 'a single particle has no spread; a written sampler has one per worker if it calls `gradientAt(x)`, as with `across workers(50)`',
-};
+const ONE_PARTICLE: Note = warningNote(
+  'posterior/one-particle',
+  'a single particle has no spread; a written sampler has one per worker if it calls `gradientAt(x)`, as with `across workers(50)`',
+);

@@ -66,6 +66,15 @@ describe('a collective across groups', () => {
     }
   });
 
+  it('loses half of its bandwidth when one of two spines fails, also in a training', async () => {
+    const network = 'linkFault(leafSpine(2, 4, 2, bandwidth: 1 GB/s), 8, 10, after: 1 s)';
+    assertNear(await timeOf(`allreduce 1 GB on ${network} across pairs using ring\nroutes spray`), 3);
+    const [{ metrics }] = await run(
+      `train quadratic([1]) with byColumns across workers(8, gradient: 1 GB) on ${network} using ring for 1 steps\nroutes spray`,
+    );
+    assertNear(metrics.wallClock, 3);
+  });
+
   it('is explained and drawn with all groups, but has no single schedule', async () => {
     const experiment = await experimentOf('allreduce 1 GB on racks across pairs using ring', DECLARATIONS);
     const ask = (question: object) =>
@@ -79,7 +88,8 @@ describe('a collective across groups', () => {
   for (const [line, message] of [
     ['allreduce 1 GB on pod across [[0, 1], [1, 2]] using ring', /rank 1 twice/],
     ['allreduce 1 GB on pod across [[0, 16]] using ring', /ranks 0 to 15, found 16/],
-    ['allreduce 1 GB on pod across [0, 1] using ring', /across/],
+    ['allreduce 1 GB on pod across [0, 1] using ring', /list of groups/],
+    ['allreduce 1 GB on pod using ring across columns', /comes before/],
     ['allreduce resnet50 on pod across columns using ring', /found a workload/],
     ['run op 1 GB on pod using ring\nvary op = [allreduce, alltoall]', /all-to-all/],
     ['gather 1 GB on pod using direct', /no collective `gather`/],
@@ -90,14 +100,15 @@ describe('a collective across groups', () => {
 
 describe('a varied collective', () => {
   it('has the runs of the lines with keywords, and no winner', async () => {
-    const lines = 'run op 1 GB on pod across columns using ring\nvary op = phases';
+    const lines = 'run op 1 GB on pod across columns using ring\nvary op = phases\nchart table(row: op, value: time)';
     const records = await run(lines);
     const [scatter, gather, both] = records.map(({ metrics }) => Number(metrics.time));
     assertNear(scatter + gather, both);
     for (const { id, axes } of records)
       for (const word of [axes.op, `run ${axes.op}`])
         assert.equal(id, (await run(`${word} 1 GB on pod across columns using ring`))[0].id);
-    const { answer } = createReport(await experimentOf(lines, DECLARATIONS), records);
+    const { answer, charts } = createReport(await experimentOf(lines, DECLARATIONS), records);
+    assert.equal(charts[0].kind === 'heatmap' && charts[0].summary?.best, 'none');
     assert.match(String(answer?.text), /allreduce/);
     assert.doesNotMatch(String(answer?.text), /fast|best|lowest/);
   });

@@ -130,6 +130,12 @@ describe('amounts in a table', () => {
   const tableOf = (cells: string): string =>
     ['x,y', ...cells.split('|').map((cell, i) => `"${cell}",${i}.5`)].join('\n');
 
+  it('have thousands beside hundreds, with a warning if other columns have decimal points', () => {
+    const { all, warnings } = read(tableOf('950 €|1.200 €'));
+    assert.deepEqual([...all.features], [950, 1200]);
+    assert.match(warnings[0].message, /could be 1.2/);
+  });
+
   it('are numeric features, and real labels of a regression', () => {
     const columns = {
       '$1,350.00|-$5|$-6|($7.50)|$ (8)| $ - ': [1350, -5, -6, -7.5, -8, 0],
@@ -139,6 +145,7 @@ describe('amounts in a table', () => {
       '(9.00)|(7.50)': [-9, -7.5],
       '(9)|(1,200)|3': [-9, -1200, 3],
       '(50%)|25%|75%': [-0.5, 0.25, 0.75],
+      '9.50-|3.25|1,200.00-': [-9.5, 3.25, -1200],
       '72 kg|80.5kg': [72, 80.5],
     };
     for (const [cells, numbers] of Object.entries(columns)) {
