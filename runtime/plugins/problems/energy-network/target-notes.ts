@@ -1,7 +1,6 @@
 /** Warns if the grid or the base density does not fit the samples of a table, as without standardization or with outliers. */
 import type { Note } from '../../../api/note.ts';
-import { formatQuantity } from '../../../base/index.ts';
-import { warningNote } from '../../../base/notes/note.ts';
+import { formatQuantity, warningNote } from '../../../base/index.ts';
 import type { Shares } from '../../../training/index.ts';
 
 /** The integral of the target over the grid may differ from 1 by this much. */

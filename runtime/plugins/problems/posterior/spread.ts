@@ -1,7 +1,6 @@
 /** Tests the width of a sample without knowing the truth, by Stein's identity: E[(x - mean) * gradient] = 1 in each coordinate. */
 import type { Note } from '../../../api/note.ts';
-import { formatQuantity } from '../../../base/index.ts';
-import { warningNote } from '../../../base/notes/note.ts';
+import { formatQuantity, warningNote } from '../../../base/index.ts';
 
 const TOLERANCE = 0.5;
 const STANDARD_ERRORS = 3;
