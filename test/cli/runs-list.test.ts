@@ -41,7 +41,7 @@ describe('the list of stored runs', () => {
         for (const [i, { point }] of found.entries())
           assert.ok(Math.abs(Number(point?.metrics.squared) / expected[i].squared - 1) < 1e-12);
       }
-      assert.equal((await list())[0].outcome, '3 points with 3 seeds each');
+      assert.equal((await list())[0].outcome, '3 points with 3 seeds');
     }),
   );
 

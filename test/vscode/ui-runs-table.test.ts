@@ -201,10 +201,10 @@ describe('the table of runs', () => {
     await select(0);
     await select(1);
     await press('Compare');
-    await frameWith('text=2 points with 3 seeds each');
+    await frameWith('text=2 points with 3 seeds');
     await select(3, ['Shift']);
     await press('Compare');
-    const compared = await frameWith('text=4 points with 3 seeds each');
+    const compared = await frameWith('text=4 points with 3 seeds');
     assert.equal(await compared.getByRole('button', { name: 'Run again' }).count(), 0);
     assert.equal(await page.locator('.tab', { hasText: 'tune compared' }).count(), 1);
     await frameWith('text=/lowest loss|last loss/');

@@ -30,7 +30,8 @@ export function keywordOffers(place: Continuation, catalog: Catalog): Offer[] {
       .map((word) => {
         const doc = innerKeywordDoc(word);
         const offer = doc ? keywordOffer(doc, catalog) : nameOffer(word, 'keyword');
-        const isRare = isOperator || (word === 'if' && rule === 'Expression');
+        const isRare =
+          isOperator || (word === 'if' && rule === 'Expression') || (word === 'across' && rule === 'AllReduce');
         const rank = isRare ? RANK.operator : isOnNewLine ? RANK.declared : RANK.local;
         // Enter begins a new line only if the selected item would change nothing.
         const mayEndLine = token.path.node.next[0].distance === 0;

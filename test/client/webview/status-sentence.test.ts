@@ -45,14 +45,14 @@ describe('status sentence', () => {
     assert.equal(statusSentence(view({})), '12 of 48 points');
     const seeds = (done: number) => view({ report: { ...report, progress: { done, total: 48, seeds: 4 } } });
     assert.equal(statusSentence(seeds(12)), '12 of 48 results');
-    assert.equal(statusSentence(seeds(48)), '12 points with 4 seeds each');
+    assert.equal(statusSentence(seeds(48)), '12 points with 4 seeds');
   });
 
   it('counts the points of compared runs with different numbers of seeds', () => {
     const axes = ['lr', 'seed'].map((name) => ({ name, unit: '' }));
     const rows = [1, 2, 2, 2].map((lr, seed) => ({ lr, seed }));
     const joined = { ...report, axes, rows, progress: { done: 4, total: 4 } };
-    assert.equal(statusSentence(view({ report: joined, isComparison: true })), '2 points with 1 to 3 seeds each');
+    assert.equal(statusSentence(view({ report: joined, isComparison: true })), '2 points with 1 to 3 seeds');
   });
 
   it('says that it waits before the first record', () => {
