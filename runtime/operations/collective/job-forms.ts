@@ -2,24 +2,30 @@
 
 import type { Groups, Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
+import { oneNodeForms } from '../../collectives/build/one-node-forms.ts';
 import { type FormRule, formsOf } from '../../collectives/build/planning-forms.ts';
 import type { Arranged } from '../../networks/arrange/arrange.ts';
 import type { JobLinks } from '../../networks/jobs/job-links.ts';
 
 const known = new WeakMap<Network, readonly Network[]>();
 
-/** `formsOf` for each way to assign NICs to channels. `vertices` and `links` lead to the placed network. */
+/**
+ * `formsOf` for each way to assign NICs to channels. `vertices` and `links` lead to the placed network, `planned`. The `form` of a
+ * candidate is an index in the result.
+ */
 export function formsOfJob(
   job: JobLinks,
   rule: FormRule,
   { collective, messages }: Pick<AllReduceSpec, 'collective' | 'messages'>,
+  { planned, hasLibraryCosts }: { readonly planned: Network; readonly hasLibraryCosts: boolean | undefined },
 ): readonly Arranged[] {
   const parts = job.alternative && !messages ? [job, job.alternative] : [job];
-  return parts.flatMap(({ network, vertices, links }) =>
+  const forms = parts.flatMap(({ network, vertices, links }) =>
     (messages ? [network] : assignmentsOf(network))
       .flatMap((one) => formsOf(one, rule, collective))
       .map((form) => ({ network: form, vertices, links })),
   );
+  return hasLibraryCosts ? [...forms, ...oneNodeForms(planned, forms)] : forms;
 }
 
 function assignmentsOf(network: Network): readonly Network[] {

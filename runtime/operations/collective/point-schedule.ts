@@ -7,8 +7,10 @@ import type { Catalog } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import type { Schedule } from '../../api/schedule.ts';
+import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { withDelegate } from '../../bodies/with-delegate.ts';
 import { checkScheduleSize } from '../../collectives/schedule/size-limit.ts';
+import { splitIntoChannels } from '../../collectives/schedule/split-into-channels.ts';
 import { arranged, withBandwidths } from '../../networks/arrange/arrange.ts';
 import { inNumbersOfFile } from '../../networks/arrange/renumber-schedule.ts';
 import { rankNames, switchNames } from '../../networks/routing/fabric-of.ts';
@@ -34,7 +36,12 @@ export interface PointSchedule {
   readonly switchNames?: readonly string[];
 }
 
-export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<PointSchedule> {
+/** With `inChannels`, messages are split as the library sends them. Exports leave that to the library. */
+export function pointSchedule(
+  catalog: Catalog,
+  given: AllReduceSpec,
+  { inChannels = false }: { readonly inChannels?: boolean } = {},
+): Prepared<PointSchedule> {
   const spec = withDelegate(given, catalog);
   const { topology, size, collective, imbalance = 1 } = spec;
   if (spec.messages) return failed({ code: 'run/file', message: 'a list of messages can only be written as a trace' });
@@ -44,10 +51,11 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
   const rule = byLinksOf(catalog, spec.algorithm, collective);
   const planned = plannedNetwork(written.value, rule);
   const job = jobNetworkFor(catalog, planned, spec);
-  const forms = formsOfJob(job, rule, spec);
+  const hasLibraryCosts = descriptorIn('algorithm', spec.algorithm, catalog)?.hasLibraryCosts;
+  const forms = formsOfJob(job, rule, spec, { planned, hasLibraryCosts });
   const found = candidateOf(catalog, spec, forms.length);
   if (!found.ok) return found;
-  const { label, protocol, form = 0, isChosen } = found.value;
+  const { label, protocol, form = 0, channelsPerPeer = 1, isChosen } = found.value;
   const { network } = forms[form];
   const algorithm = forMessage(found.value.algorithm, size, network, catalog, collective);
   // An algorithm that is chosen among others sees the ranks in the order of their links.
@@ -56,7 +64,8 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
   if (!schedule.ok) return schedule;
   const tooLarge = checkScheduleSize(schedule.value, 'when every message is inspected', 1);
   if (tooLarge) return failed(tooLarge);
-  const onLanes = spec.routes ? schedule.value : chooseLanes(schedule.value, order.network);
+  const sent = inChannels ? splitIntoChannels(schedule.value, channelsPerPeer) : schedule.value;
+  const onLanes = spec.routes ? sent : chooseLanes(sent, order.network);
   const actual = planned === written.value || job.vertices ? network : withBandwidths(network, written.value.bandwidth);
   const kind = prepareKind(catalog, 'topology', topology);
   const name = label ?? algorithm.label;

@@ -61,7 +61,7 @@ export function pointTraffic(catalog: Catalog, spec: AllReduceSpec): Prepared<Po
     };
     return { ok: true, value: { ...ran, size: jobs[0].size, ends: picture.ends, traffic, picture } };
   }
-  const found = pointSchedule(catalog, spec);
+  const found = pointSchedule(catalog, spec, { inChannels: true });
   if (!found.ok) return found;
   const { algorithm, network, schedule, size } = found.value;
   const counting = countTraffic(network, schedule);
