@@ -12,7 +12,6 @@ import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
 import { type ExplanationDetails, linesOfTopologies } from '../runtime/api/point-details.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
 import type { ExplainedTrainings, RerunPlan, TrainingExplanation } from '../runtime/api/training-explanation.ts';
-import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
 import { askPointProcess } from '../runtime/host/process/ask-point-process.ts';
 import { createRunner, RunCrash } from '../runtime/host/process/start-run.ts';
 import { sweepRunner } from '../runtime/host/process/sweep-runner.ts';
@@ -27,6 +26,7 @@ import { showsSeed } from '../runtime/report/rows.ts';
 import { chooseExperiments, listExperiments } from './choose-experiments.ts';
 import { count } from './count.ts';
 import { type Environment, UsageError } from './environment.ts';
+import { storedPlan } from './model-tables.ts';
 import { axisTexts, labelOf, listPoints } from './point-labels.ts';
 
 export interface ExplainRequest {
@@ -50,20 +50,19 @@ export interface ExplainRequest {
 export async function explainPoints(
   { plan: whole, places }: PlannedFile,
   request: ExplainRequest,
-  { runnerPath, catalog, plugins, interrupt, store, torch, defaultJobs, execArgv }: Environment,
+  environment: Environment,
 ): Promise<ExplainedPoints | ExplainedTrainings | { readonly problem: string }> {
+  const { runnerPath, interrupt, store, torch, defaultJobs, execArgv } = environment;
   const written = chooseExperiment(whole.experiments, request);
   const experiment = { ...written, seed: request.seed ?? written.seed };
   const { name } = experiment;
   const expansion = createExpansion(experiment);
-  const plan = { ...whole, experiments: [experiment] };
   const points = choosePoints(request.points, expansion, name);
   const { onOutput, text, jobs = defaultJobs, fresh } = request;
   const link = usesTorch(experiment) ? await torch?.link(experiment, request.jobs) : undefined;
   const run = {
-    plan,
+    ...storedPlan(whole, experiment, environment),
     experiment: name,
-    plugins: usesPlugins(plan, catalog) ? plugins.refs : [],
     ...(link && { torch: link }),
   };
   const runner = createRunner({ runnerPath, execArgv, onOutput });

@@ -1,4 +1,4 @@
-/** Tells which warnings give the same advice, so that those of several points can be merged. */
+/** Tells which warnings give the same advice, so that they can be merged across points. */
 import type { Finding } from '../../../runtime/api/issue.ts';
 
 /** A number with its unit, whose prefix depends on the magnitude. */

@@ -16,6 +16,7 @@ import { notesOnLateFaults } from '../late-faults.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import { type Prepared, prepareKind } from '../prepare.ts';
 import { concurrentGroups, type GroupResult } from './concurrent-groups.ts';
+import { ALIKE } from './fastest-candidate.ts';
 import {
   createFabricRunner,
   disconnection,
@@ -36,9 +37,6 @@ export const NO_SINGLE_SCHEDULE = {
   message:
     'each group after `across` has its own schedule; to draw or export the messages of one, run it on `placed(topology, ranks)`',
 };
-
-/** A common algorithm must be faster by more than rounding. */
-const CLEARLY = 1 - 1e-9;
 
 type Lines = readonly AllReduceSpec[];
 
@@ -111,8 +109,8 @@ function withCommonChoice(catalog: Catalog, fabrics: FabricRunner, lines: Lines)
   let best = { lines, time: timeOf(lines) };
   for (const { algorithm } of new Map(offered.map((one) => [one.algorithm.label, one])).values()) {
     const common = lines.map((line) => ({ ...line, algorithm }));
-    const time = timeOf(common.slice(0, 1)) < CLEARLY * best.time ? timeOf(common) : Infinity;
-    if (time < CLEARLY * best.time) best = { lines: common, time };
+    const time = timeOf(common.slice(0, 1)) < ALIKE * best.time ? timeOf(common) : Infinity;
+    if (time < ALIKE * best.time) best = { lines: common, time };
   }
   return best.lines;
 }

@@ -7,7 +7,7 @@ import { failed, failureOf, type PointResult } from '../point-result.ts';
 import { searchChunks, type TriedChunks } from './search-chunks.ts';
 
 /** Times within this ratio count as equal, because they differ by rounding. */
-const ALIKE = 1 - 1e-9;
+export const ALIKE = 1 - 1e-9;
 const NONE_FITS = failed({ code: 'algorithm/requires', message: 'expected an algorithm that fits, found none' });
 
 export interface Trials<C> {

@@ -5,14 +5,12 @@ import type { Load } from '../../api/traffic.ts';
 import { withNeededPaths } from '../../networks/jobs/fallback-paths.ts';
 import { jobLinks } from '../../networks/jobs/job-links.ts';
 import { placedNetwork } from '../../networks/jobs/placed-network.ts';
+import { ALIKE } from '../collective/fastest-candidate.ts';
 import { prepareKind } from '../prepare.ts';
 import { type Cabling, required } from './network-history.ts';
 import { type Placement, type Placing, placeGroup, placeGroups } from './placements.ts';
 
 type Placements = readonly (Placement | undefined)[];
-
-/** A common algorithm must be faster by more than rounding. */
-const CLEARLY = 1 - 1e-9;
 
 /** `loadsOf` simulates each bucket of the message. A group of one rank has no placement. */
 export function chooseForGroups(
@@ -44,12 +42,12 @@ export function chooseForGroups(
         spec: { ...spec, algorithm },
         algorithm: required(prepareKind(catalog, 'algorithm', algorithm)),
       };
-      if (timeOf([placeGroup(common, cabling, groups[crowded])]) >= CLEARLY * best.time) continue;
+      if (timeOf([placeGroup(common, cabling, groups[crowded])]) >= ALIKE * best.time) continue;
       const placements = placeGroups(common, cabling, groups, linksOf).map(
         (one): Placement | undefined => one && { ...one, substitution: undefined, isChosen: true },
       );
       const time = timeOf(placements);
-      if (time < CLEARLY * best.time) best = { placements, time };
+      if (time < ALIKE * best.time) best = { placements, time };
     } catch {
       // As for one group, a candidate that cannot run is skipped.
     }

@@ -80,7 +80,7 @@ function areMostlyAmounts(cells: readonly string[], byRow: readonly (Amount | un
   return amounts.length >= words.length && new Set(amounts).size > new Set(words).size;
 }
 
-/** For amounts such as `1,350`: the mark that is usual for their form, or that of the other columns. */
+/** For amounts such as `1,350`: the mark that is usual for their form, or the mark of the other columns. */
 function guessMark(
   { header, cells }: TableColumn,
   byRow: readonly (Amount | undefined)[],

@@ -43,7 +43,7 @@ export function sampleRows(
   return { rows: rows.filter(isSample), isNumeric };
 }
 
-/** A summary has few words besides those of its block, unlike the row of a person called `Max`. */
+/** A summary has few words besides the words of its block, unlike the row of a person called `Max`. */
 function hasOwnWords({ cells }: PointRow, neighbor: PointRow, isNumeric: readonly boolean[]): boolean {
   const isOwn = (cell: string, column: number): boolean =>
     !isNumeric[column] &&
