@@ -114,6 +114,8 @@ export type ToPanel =
       readonly axes: Readonly<Record<string, AxisValue | null>>;
       readonly details: PointDetails;
     }
+  /** Opens the runs in these rows under the answer, and explains them. */
+  | { readonly type: 'explain'; readonly points: ExperimentReport['rows'] }
   /** The answer to `drawChart`; `null` if there is none. */
   | { readonly type: 'chart'; readonly nth: number; readonly model: ChartModel | null }
   /** Requests `charts`. */

@@ -9,7 +9,6 @@ import type { ExplanationProgress } from '../../runtime/api/explanation.ts';
 import type { PointDetails } from '../../runtime/api/point-details.ts';
 import type { ChartModel } from '../../runtime/api/report.ts';
 import type { EarlierChart, FirstView, FromPanel, ResultsView, ToPanel } from '../messages.ts';
-import type { PlaceOfPoint } from './ask-of-point.ts';
 import { createPageCharts, type ShownCharts } from './page-charts.ts';
 import { freshNonce, panelHtml } from './panel-html.ts';
 import { panelStyle } from './panel-style.ts';
@@ -26,6 +25,8 @@ export const PANEL_TYPE = 'syncline.results';
 const MOST_IN_PAGE = 500_000;
 
 export type Drawn = Extract<FromPanel, { type: 'drawn' }>;
+
+export type OpenMessage = Extract<ToPanel, { type: 'openPoint' | 'explain' }>;
 
 /** Actions of the user in the panel. */
 export type PanelRequest = Exclude<
@@ -53,8 +54,8 @@ export interface ResultsPanel {
   show(view: ResultsView): void;
   /** The file was renamed. */
   move(source: vscode.Uri): void;
-  /** Opens the point with these axis values, as soon as the page is loaded. */
-  showDetails(axes: PlaceOfPoint, details: PointDetails): void;
+  /** Opens points as soon as the page is loaded. */
+  open(message: OpenMessage): void;
   /** Brings the panel to the front without moving the focus. */
   reveal(): void;
   dispose(): void;
@@ -174,9 +175,9 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
       options.source = source;
       views.move(String(source));
     },
-    showDetails(axes, details) {
-      if (isUp) post({ type: 'openPoint', axes, details });
-      else toOpen = { type: 'openPoint', axes, details };
+    open(message) {
+      if (isUp) post(message);
+      else toOpen = message;
     },
     reveal: () => panel.reveal(undefined, true),
     dispose: () => panel.dispose(),

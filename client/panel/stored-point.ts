@@ -34,5 +34,6 @@ export function storedPoint(
     measures: header.plan?.experiments[0]?.measures,
   });
   const title = run.type === 'unfinished' ? `Unfinished: ${run.state} at step ${run.step} of ${run.maxSteps}` : '';
-  return { kind: 'training', title, charts, canReplay: run.type === 'summary' && !run.isStopped };
+  const link = run.type === 'summary' && run.busiestLink && { busiestLink: run.busiestLink };
+  return { kind: 'training', title, charts, ...link, canReplay: run.type === 'summary' && !run.isStopped };
 }

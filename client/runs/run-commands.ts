@@ -1,6 +1,7 @@
 /** The commands for runs and results, with and without arguments. */
 import * as vscode from 'vscode';
 import type { StoppedExperiment } from '../../runtime/api/plan.ts';
+import { pointsToExplain } from '../../runtime/report/points-to-explain.ts';
 import type { SynclineLanguage } from '../language-client.ts';
 import type { ResultsView } from '../messages.ts';
 import type { AskOfPoint } from '../panel/ask-of-point.ts';
@@ -46,6 +47,10 @@ export function registerRunCommands(
       if (results && typeof claim === 'string') runs.showWorst(results, claim);
       else if (results) runs.show(results);
     }),
+    register('syncline.explain', async (uri?: unknown, name?: unknown) => {
+      const results = await resultsOf(runs, uri, name, 'Which results do you want to explain?');
+      if (results) explain(runs, results);
+    }),
     register('syncline.saveChart', async (uri?: unknown, name?: unknown, chart?: unknown, target?: unknown) => {
       const results = await resultsOf(runs, uri, name, 'Which results have the chart that you want to save?');
       if (!results) return undefined;
@@ -65,6 +70,19 @@ export function registerRunCommands(
       return results && (await saving()).savePoint(results, ask, point ?? {});
     }),
   );
+}
+
+function explain(runs: RunController, results: Results): void {
+  const { report, state } = results.view();
+  const points = report ? pointsToExplain(report) : [];
+  if (state === 'running') void vscode.window.showInformationMessage('Wait until the run has ended, or cancel it.');
+  else if (points.length > 0) runs.explain(results, points);
+  else {
+    runs.show(results);
+    void vscode.window.showInformationMessage(
+      'These results rank no trainings or collectives. Click a row to open its point.',
+    );
+  }
 }
 
 /** The formats of files are half of the code beside the language client: they are loaded when something is saved. */

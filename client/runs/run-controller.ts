@@ -33,6 +33,8 @@ export interface RunController extends vscode.Disposable {
   show(results: Results): void;
   /** Shows the results with charts of one point. */
   showDetails(results: Results, axes: PlaceOfPoint, details: PointDetails): void;
+  /** Shows the results, and explains the runs in these rows. */
+  explain(results: Results, points: readonly PlaceOfPoint[]): void;
   /** Shows the results with the worst point of a claim. */
   showWorst(results: Results, claim: string): void;
   /** Most recent run first. */
@@ -177,7 +179,11 @@ export function createRunController(options: RunControllerOptions): RunControlle
     show,
     showDetails(results, axes, details) {
       show(results);
-      panels.of(results)?.showDetails(axes, details);
+      panels.of(results)?.open({ type: 'openPoint', axes, details });
+    },
+    explain(results, points) {
+      show(results);
+      panels.of(results)?.open({ type: 'explain', points });
     },
     showWorst(results, claim) {
       const entry = entries.get(keyOf(results));

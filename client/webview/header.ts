@@ -17,6 +17,7 @@ export interface Header {
 
 export function createHeader(
   post: (message: FromPanel) => void,
+  reason: HTMLElement,
   isLive: boolean,
   onLive: (isOn: boolean) => void,
 ): Header {
@@ -63,6 +64,7 @@ export function createHeader(
       element('div', { class: 'titles' }, title, element('p', { class: 'subtitle' }, experiment, ' in ', file)),
       element('div', { class: 'actions' }, live, save, button),
       answer,
+      reason,
       element('div', { class: 'status' }, badge, earlier, changed, failed, repeat, sentence),
       warnings.element,
       progress,

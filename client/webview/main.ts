@@ -7,6 +7,7 @@ import type { ChartModel, PointFailure } from '../../runtime/api/report.ts';
 import { withDifference } from '../../runtime/report/difference.ts';
 import { headlineOf } from '../../runtime/report/headline.ts';
 import type { FirstView, FromPanel, PanelState, ResultsView, ToPanel } from '../messages.ts';
+import { createReasonLine } from './answer/reason-line.ts';
 import { createCharts } from './charts/charts.ts';
 import { createClaims } from './claims.ts';
 import { element } from './element.ts';
@@ -19,9 +20,9 @@ import { isOtherRun } from './other-run.ts';
 import { createPointView } from './point-view.ts';
 import { createSearches } from './searches.ts';
 import { createSentenceList } from './sentence-list.ts';
-import { createResultsTable } from './table/results-table.ts';
+import { createResultsTable, type ResultsTable } from './table/results-table.ts';
 import { onThemeChange } from './theme.ts';
-import { createUnfinishedRuns } from './unfinished-runs.ts';
+import { createUnfinishedRuns, type UnfinishedRuns } from './unfinished-runs.ts';
 import { markedRows, revealRows, withMark } from './worst-point.ts';
 
 declare function acquireVsCodeApi(): {
@@ -44,12 +45,14 @@ let isLive = restored?.isLive ?? false;
 const redrawn = new Map<number, (model: ChartModel | null) => void>();
 let nRedrawn = 0;
 
-const header = createHeader(post, isLive, (isOn) => {
+const underAnswer = element('div', { hidden: true });
+const point = createPointView(post, underAnswer);
+const reason = createReasonLine(point.explain);
+const header = createHeader(post, reason.element, isLive, (isOn) => {
   isLive = isOn;
   post({ type: 'setLive', isOn });
   save();
 });
-const point = createPointView(post);
 const charts = createCharts({
   hidden,
   settings,
@@ -68,8 +71,12 @@ const claims = createClaims(post);
 const debugOf = (axes: PointFailure['axes']) =>
   current?.view.canDebug ? () => post({ type: 'debugPoint', axes }) : undefined;
 const failures = createFailures((place) => post({ type: 'openPlugin', ...place }), debugOf);
-const table = createResultsTable({ onOpenPoint: point.open, onChange: save, before: restored?.table });
-const unfinished = createUnfinishedRuns(post, point.open);
+const table: ResultsTable = createResultsTable({
+  onOpenPoint: (row) => point.open(row, table),
+  onChange: save,
+  before: restored?.table,
+});
+const unfinished: UnfinishedRuns = createUnfinishedRuns(post, (row) => point.open(row, unfinished));
 const scroll = createScrollKeeper(table.element);
 const searches = createSearches(post, folds, charts.searchProgress);
 const notes = createSentenceList('notes');
@@ -77,7 +84,7 @@ const notesFold = createFold('Notes', folds, notes.element);
 const parts = [claims.element, failures.element];
 const findings = element('div', { class: 'findings' }, ...parts);
 const overview = element('div', { class: 'overview' }, charts.element, findings);
-const sections = [unfinished.element, overview, searches.element, notesFold.element, point.element, table.element];
+const sections = [underAnswer, unfinished.element, overview, searches.element, notesFold.element, table.element];
 document.body.append(header.element, element('main', {}, ...sections));
 
 /** The view on the screen. Parts of the next view that are the same objects are not drawn again. */
@@ -110,6 +117,8 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPanel>) => {
     point.receive(data);
   } else if (data?.type === 'openPoint') {
     point.showDetails(data.axes, data.details);
+  } else if (data?.type === 'explain') {
+    point.explain(data.points);
   } else if (data?.type === 'chart') {
     redrawn.get(data.nth)?.(data.model);
     redrawn.delete(data.nth);
@@ -143,6 +152,7 @@ function show(view: ResultsView): void {
   if (drawn?.experiment === view.experiment && (isNewRun || drawn.changed !== view.changed)) scroll.hold();
   const headline = view.report && headlineOf(view.report);
   header.show(view, headline);
+  reason.show(view);
   notes.show(headline?.notes ?? []);
   notesFold.setCount(headline?.notes.length ?? 0);
   unfinished.show(view);

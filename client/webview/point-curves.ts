@@ -1,14 +1,23 @@
-/** The curves of an opened training run, as small charts side by side with one x axis and one smoothing. */
-import type { SeriesChartModel } from '../../runtime/api/report.ts';
+/** The curves of one or two opened training runs, as small charts side by side with one x axis and one smoothing. */
+import type { SeriesChartModel, SeriesLook } from '../../runtime/api/report.ts';
+import { seriesLegend } from '../../runtime/charts/drawing/legend.ts';
 import type { ChartSettings } from '../messages.ts';
-import { type ChartView, createChartView } from './charts/chart-view.ts';
+import type { ChartView } from './charts/chart-view.ts';
+import { createEnlargeableChart } from './charts/enlargeable-chart.ts';
 import { createSmoothingSlider } from './charts/smoothing-slider.ts';
+import { createSwatch } from './charts/swatch.ts';
 import { element } from './element.ts';
+import { readTheme } from './theme.ts';
+
+export interface CurvesOfPoint {
+  readonly charts: readonly SeriesChartModel[];
+  readonly look: SeriesLook;
+}
 
 export interface PointCurves {
   readonly element: HTMLElement;
   /** Charts that are already there keep their zoom. */
-  show(models: readonly SeriesChartModel[]): void;
+  show(points: readonly CurvesOfPoint[]): void;
   restyle(): void;
 }
 
@@ -24,17 +33,22 @@ export function createPointCurves(): PointCurves {
   );
   const grid = element('div', { class: 'training-charts' });
   const controls = element('div', { class: 'curve-controls' }, clock, createSmoothingSlider(common, draw));
-  const root = element('div', { hidden: true }, controls, grid);
+  const key = element('p', { class: 'levels curve-key' });
+  const root = element('div', { hidden: true }, controls, key, grid);
   clock.addEventListener('change', draw);
 
   function draw(): void {
     root.hidden = all.length === 0;
     clock.hidden = all.every(({ x }) => x.label === 'step');
     const models = all.filter(({ x }) => clock.hidden || x.label === clock.value);
+    const entries = models.length > 1 && models[0].series.length > 1 ? seriesLegend(models[0]) : [];
+    key.replaceChildren(
+      ...entries.map((entry) => element('span', { class: 'level' }, createSwatch(entry, readTheme()), entry.label)),
+    );
     for (const { view } of charts.splice(models.length)) view.dispose();
     while (charts.length < models.length) {
       const settings: ChartSettings = {};
-      const view = createChartView(undefined, settings);
+      const view = createEnlargeableChart(settings);
       charts.push({ view, settings });
       grid.append(view.element);
     }
@@ -46,10 +60,23 @@ export function createPointCurves(): PointCurves {
 
   return {
     element: root,
-    show(models) {
-      all = models;
+    show(points) {
+      all = points[0]?.charts.map((chart) => withAllPoints(chart, points)) ?? [];
       draw();
     },
     restyle: draw,
   };
+}
+
+/** A chart of the first point, with the curve of each point that has the same metric. */
+function withAllPoints(chart: SeriesChartModel, points: readonly CurvesOfPoint[]): SeriesChartModel {
+  if (chart.series.length > 1) return chart;
+  const series = points.flatMap(({ charts, look }, index) => {
+    const same =
+      index === 0 ? chart : charts.find(({ x, y }) => x.label === chart.x.label && y.label === chart.y.label);
+    return same?.series.map((one) => (look.label ? { ...one, name: look.label, look } : one)) ?? [];
+  });
+  // A logarithmic axis would omit the negative values of the second point.
+  const hasNegative = series.some((one) => one.points.some(({ y }) => y < 0));
+  return { ...chart, series, isDefault: true, ...(hasNegative && { y: { ...chart.y, scale: 'linear' } }) };
 }

@@ -1,7 +1,10 @@
-/** The analysis of one point below the charts: its explanation and its timeline, or the curves of its training. */
+/** The analysis of one point: its explanation and its timeline, or the curves of its training. */
 
 import type { PointDetails, Replay, TrainingCharts } from '../../runtime/api/point-details.ts';
+import type { ChartModel } from '../../runtime/api/report.ts';
 import { hasSeeds } from '../../runtime/charts/tables/seed-means.ts';
+import { busyLinkText } from '../../runtime/report/explanation/training/time-factors.ts';
+import { BUSY } from '../../runtime/report/explanation/words.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
 import { element } from './element.ts';
 import type { CollectiveHost, CollectiveView } from './explanation/collective-view.ts';
@@ -11,16 +14,27 @@ import type { TrainingView } from './explanation/training-view.ts';
 import { keepUnits } from './keep-units.ts';
 import { isOtherRun } from './other-run.ts';
 import { createPointCurves } from './point-curves.ts';
+import { type ChartedPoints, distinctLooks, pointName } from './point-look.ts';
+import { placeAfter, revealPoint } from './point-placement.ts';
 import { createPointRequests, type PointRequests } from './point-requests.ts';
 import { differenceOfReplay } from './replay-difference.ts';
 import { followSelectionKeys } from './selection-keys.ts';
 import { placeOfRow, type Row } from './table/row-of-point.ts';
 import type { TimelineChart } from './timeline/timeline-chart.ts';
 
-export interface PointView {
+/** What was clicked to open a point. */
+export interface PointOrigin {
+  /** The point opens below it. */
   readonly element: HTMLElement;
+  /** Its legend gives the point a name and a colour. */
+  readonly chart?: ChartModel | undefined;
+}
+
+export interface PointView {
   /** Requests the details of the run in this row. With Ctrl, Cmd or Shift, it opens beside the open one. */
-  open(row: Row): void;
+  open(row: Row, origin: PointOrigin): void;
+  /** Opens one point or two under the answer, and starts their explanation. */
+  explain(points: readonly Row[]): void;
   receive: PointRequests['receive'];
   /** To be called with every view. After another run, the open point shows the new result, or closes if there is none. */
   follow(view: ResultsView): void;
@@ -33,7 +47,8 @@ type CreateTimeline = (views: Factories) => Pick<TimelineChart, 'element' | 'res
 
 const NOT_LOADED = 'The view of this point could not be loaded. Open it again.';
 
-export function createPointView(post: (message: FromPanel) => void): PointView {
+/** Points that were not opened from a chart or a list follow `underAnswer`. */
+export function createPointView(post: (message: FromPanel) => void, underAnswer: HTMLElement): PointView {
   const heading = element('h2');
   const title = element('p', { class: 'detail point-title' });
   const save = element('button', { type: 'button', class: 'action', hidden: true }, 'Save');
@@ -44,14 +59,17 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   const seeds = element('select', { 'aria-label': 'Seed of this point', hidden: true });
   const message = element('p', { class: 'point-message', role: 'status' });
   const explanation = element('div');
+  const links = element('p', { class: 'point-message' });
   const content = element('div');
   const curves = createPointCurves();
+  const actions = element('div', { class: 'point-actions' }, seeds, replay, debug, save, saveModel, closer);
   const root = element(
     'section',
     { class: 'card point', hidden: true },
-    element('div', { class: 'timeline-head' }, heading, seeds, replay, debug, save, saveModel, closer),
+    element('div', { class: 'timeline-head' }, heading, actions),
     title,
     explanation,
+    links,
     message,
     content,
     curves.element,
@@ -69,11 +87,17 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     requests,
     post,
     report: () => view?.report ?? { rows: [], axes: [], metrics: [], failures: [] },
+    nameBeside: (point, other) => pointName(charted(), point, other),
     onCompare: compareWith,
   };
   /** The open point, once it is known to be a collective or a finished training, and the row beside it. */
   let opened: OpenedPoint | undefined;
   let rival: Row | undefined;
+  let ownCurves: TrainingCharts | undefined;
+  let rivalCurves: TrainingCharts | undefined;
+  let clickedChart: ChartModel | undefined;
+  /** Whether the reruns of a training start as soon as its curves have arrived. */
+  let shouldExplain = false;
   /** Whether the user has opened the point, and has not seen its details yet. */
   let shouldReveal = false;
   /** Whether the open run is in progress, so that its curves grow. */
@@ -108,7 +132,10 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     requests.cancel();
     isGrowing = false;
     opened = undefined;
-    curves.show([]);
+    shouldExplain = false;
+    ownCurves = undefined;
+    rivalCurves = undefined;
+    drawCurves();
     timeline = undefined;
     pending = undefined;
     title.textContent = '';
@@ -130,7 +157,50 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   function compareWith(row: Row | undefined): void {
     rival = row && !isOpen(row) ? row : undefined;
     const shown = opened?.timeline ? collective : training;
-    if (opened) shown?.show(rival ? [opened, { axes: axesOf(rival), name: '' }] : [opened]);
+    if (!opened || !shown) return;
+    shown.show(rival ? [opened, { axes: axesOf(rival), name: '' }] : [opened]);
+    if (shown === training) requestRivalCurves();
+  }
+
+  /** The extension answers one request at a time, so the explanation starts afterwards. */
+  function requestRivalCurves(): void {
+    const requested = rival;
+    const onAnswer = (details?: PointDetails): void => {
+      if (requested !== rival) return;
+      if (details?.kind === 'training' && !differenceOfReplay(details, rival)) rivalCurves = details;
+      drawCurves();
+      if (shouldExplain) training?.explain();
+      shouldExplain = false;
+    };
+    rivalCurves = undefined;
+    if (rival) requests.ask({ axes: axesOf(rival) }, onAnswer);
+    else onAnswer();
+  }
+
+  function charted(): ChartedPoints {
+    const report = view?.report ?? { axes: [], rows: [], charts: [] };
+    return clickedChart ? { ...report, charts: [clickedChart, ...report.charts] } : report;
+  }
+
+  /** Draws the curves of a training and its rival, and names their busiest links. */
+  function drawCurves(): void {
+    const report = charted();
+    const details = ownCurves ? [ownCurves, ...(rivalCurves ? [rivalCurves] : [])] : [];
+    const rows = [axes ?? {}, ...(rival ? [rival] : [])];
+    const looks = distinctLooks(report, rows);
+    curves.show(details.map(({ charts }, index) => ({ charts, look: looks[index] })));
+    const sentences = details.flatMap(({ busiestLink }, index) =>
+      busiestLink && busiestLink.utilization >= BUSY
+        ? busyLinkText(busiestLink, rival && ` with ${looks[index].label}`)
+        : [],
+    );
+    links.textContent = keepUnits(sentences.join(' '));
+  }
+
+  function moveTo(origin: PointOrigin): void {
+    rival = undefined;
+    clickedChart = origin.chart;
+    placeAfter(root, origin.element);
   }
 
   function begin(row: Row): void {
@@ -139,8 +209,8 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     shouldReveal = true;
     isStale = false;
     root.hidden = false;
-    heading.textContent = keepUnits(placeOfRow(row, columns)) || 'The only point';
-    heading.title = heading.textContent;
+    heading.textContent = keepUnits(pointName(charted(), row)) || 'The only point';
+    heading.title = placeOfRow(row, columns);
     debug.hidden = !view?.canDebug;
     listSeeds();
     say('Opening this point ...');
@@ -208,7 +278,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     if (!views) return say(NOT_LOADED);
     timeline = create(views);
     content.replaceChildren(timeline.element);
-    if (reveals) root.scrollIntoView({ block: 'start' });
+    if (reveals) revealPoint(root);
   }
 
   async function drawCollective(details: PointDetails): Promise<void> {
@@ -222,7 +292,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     timeline = collective;
     content.replaceChildren(collective.element);
     compareWith(rival);
-    if (reveals) root.scrollIntoView({ block: 'start' });
+    if (reveals) revealPoint(root);
   }
 
   async function offerExplanation(): Promise<void> {
@@ -244,7 +314,9 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
       return;
     }
     title.textContent = keepUnits(details.title);
-    curves.show(charts);
+    // A replay does not report the busiest link.
+    ownCurves = { busiestLink: ownCurves?.busiestLink, ...details };
+    drawCurves();
     if (charts.length === 0 && !timelines) message.textContent = 'No metric of this run has changed from step to step.';
     if (canReplay)
       offerReplay(charts.some(({ x }) => x.label === 'wallClock') ? 'Timeline' : 'More metrics', 'ifQuick');
@@ -259,28 +331,37 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
 
   function answer(details: PointDetails): void {
     draw(details);
-    if (shouldReveal) root.scrollIntoView({ block: 'start' });
+    if (shouldReveal) revealPoint(root);
     shouldReveal = false;
   }
 
   return {
-    element: root,
     receive: requests.receive,
-    open(row) {
+    open(row, origin) {
       if (isAdding() && (opened || requests.isWaiting())) {
         shouldReveal = !opened;
         compareWith(row);
-        root.scrollIntoView({ block: 'start' });
+        revealPoint(root);
         return;
       }
-      rival = undefined;
+      moveTo(origin);
       begin(row);
       // The chart or the table stays in view for the second click.
       shouldReveal = !isAdding();
-      if (shouldReveal) root.scrollIntoView({ block: 'nearest' });
+      if (shouldReveal) revealPoint(root);
+      ask();
+    },
+    explain([leader, nearest]) {
+      moveTo({ element: underAnswer });
+      begin(leader);
+      rival = nearest;
+      shouldExplain = true;
+      window.scrollTo(0, 0);
+      revealPoint(root);
       ask();
     },
     showDetails(row, details) {
+      moveTo({ element: underAnswer });
       begin(row);
       answer(details);
     },
@@ -290,6 +371,13 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
       if (!axes || !before) return;
       if (next.experiment !== before.experiment) return close();
       if (isOtherRun(before, next)) {
+        // The user has acted on an explanation, and now wants to see the new answer and its chart.
+        if (root.previousElementSibling === underAnswer || opened?.explained?.kind === 'trainingExplanation') {
+          close();
+          window.scrollTo(0, 0);
+          return;
+        }
+        clickedChart = undefined;
         isStale = true;
         say('Waiting for this point ...');
       }

@@ -55,6 +55,8 @@ export interface Lead {
 export interface RankedCandidate {
   readonly name: string;
   readonly axes: Readonly<Record<string, AxisValue>>;
+  /** The values that tuning has chosen for the other axes. Absent in reports up to version 0.9.0. */
+  readonly tuned?: Readonly<Record<string, AxisValue>>;
   /** The mean over the seeds. A miss enters with its cost, as a lower bound. */
   readonly value: number | null;
   /** For an arrival at a step that was not stored or tested: a sample or test before it. `value` is then an upper bound. */

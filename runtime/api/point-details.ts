@@ -2,12 +2,14 @@
  * Details of one point of an experiment, as plain JSON: the use of links during its all-reduce, or the trace of its
  * training run.
  */
+
 import type { Explanation, LinkEnds, RivalSet } from './explanation.ts';
 import type { NetworkPicture, NetworkPlot, PointKinds, Traffic, TrafficRun } from './network-picture.ts';
 import type { BodyPlaces } from './plan.ts';
 import type { ChartPoint, ChartSeries, SeriesChartModel } from './report.ts';
 import type { AxisValue, Metrics } from './run.ts';
 import type { ModelQuestion } from './trained-model.ts';
+import type { BusiestLink } from './training.ts';
 import type { TrainingExplanation } from './training-explanation.ts';
 
 export type PointDetails = Timeline | TrainingCharts | SlowReplay | ExplanationDetails | RerunDetails | PointProblem;
@@ -94,6 +96,8 @@ export interface TrainingCharts {
   readonly charts: readonly SeriesChartModel[];
   /** Whether the charts come from the records of a finished run. A replay adds timelines and metrics. */
   readonly canReplay?: boolean;
+  /** From the record of a finished run on a network. */
+  readonly busiestLink?: BusiestLink;
   /** The final metrics of a replay, to compare with the row. */
   readonly replayed?: Metrics;
   /** The first steps and the slowest step; absent without simulated time. */

@@ -33,7 +33,7 @@ describe('explanations in a plain page', () => {
     await panel.getByLabel('Compare with').selectOption({ index: 2 });
     await panel.getByText('equally many steps, each').waitFor();
     assert.ok(!messages.some((message) => 'explains' in message));
-    await panel.getByRole('button', { name: 'Explain' }).click();
+    await panel.locator('.point').getByRole('button', { name: 'Explain' }).click();
     await panel.getByText('The order reverses with latency: 0 s for both').waitFor();
     await shoot('explain-trainings');
   });
@@ -47,7 +47,7 @@ describe('explanations in a plain page', () => {
     await panel.locator('.figures tbody button').first().click();
     await panel.getByLabel('Compare with').selectOption({ index: 1 });
     const ofOneSeed = await panel.getByText('times as long as').innerText();
-    await panel.getByRole('button', { name: 'Explain' }).click();
+    await panel.locator('.point').getByRole('button', { name: 'Explain' }).click();
     await panel.getByText('Other changes and limitations').nth(1).waitFor();
     const texts = await panel.locator('.explanation-text').allInnerTexts();
     const [slow, fast] = texts.map((text) => Number(/([\d.]+)\ssteps/.exec(text)?.[1]));
@@ -87,7 +87,7 @@ describe('explanations in the user interface', () => {
     await panel.locator('.figures tbody button').nth(2).click();
     await panel.getByText('at most 40 runs').waitFor();
     await workbench.shoot('explain-training-opened');
-    await panel.getByRole('button', { name: 'Explain' }).click();
+    await panel.locator('.point').getByRole('button', { name: 'Explain' }).click();
     // Each of 24 steps has 7 rounds over two cables.
     await panel.getByText('which saves 6.72 s').waitFor();
     await panel.getByRole('button', { name: 'latency: 0 s' }).click();

@@ -63,6 +63,8 @@ export const slidersIcon = (): SVGElement =>
 
 export const unzoomIcon = (): SVGElement => icon('M10.5 10.5L14 14M2.5 7a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0 -9 0M5 7h4');
 
+export const enlargeIcon = (): SVGElement => icon('M9.5 2.5h4v4M13.5 2.5L9 7M6.5 13.5h-4v-4M2.5 13.5L7 9');
+
 function downloadIcon(): SVGElement {
   return icon('M8 2v8M4.5 7L8 10.5L11.5 7M2.5 12.5v1h11v-1');
 }

@@ -21,7 +21,7 @@ import { type Mark, type Row, rowOfMark } from '../table/row-of-point.ts';
 import { readTheme } from '../theme.ts';
 import { createPlot, titlesOf } from './any-plot.ts';
 import { createAxisTitles } from './axis-titles.ts';
-import { type ChartContext, createChartCard, slidersIcon, unzoomIcon } from './chart-card.ts';
+import { type ChartCard, type ChartContext, createChartCard, slidersIcon, unzoomIcon } from './chart-card.ts';
 import { createChartEditor, hasChoices } from './chart-editor.ts';
 import { chartImage } from './chart-image.ts';
 import { isolate } from './isolate.ts';
@@ -29,8 +29,7 @@ import { createLegend } from './legend.ts';
 import { createLevelKey } from './level-key.ts';
 import { createSmoothingSlider } from './smoothing-slider.ts';
 
-export interface ChartView {
-  readonly element: HTMLElement;
+export interface ChartView extends Pick<ChartCard, 'element' | 'addTool'> {
   /** `report` contains the data for other choices of axes. */
   show(model: ChartModel, report: ChartContext): void;
   /** Redraws with the colours of the current theme. */
@@ -202,6 +201,7 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
 
   return {
     element: card.element,
+    addTool: card.addTool,
     show(model, report) {
       written = { model, report };
       edit.hidden = !actions || !hasChoices(model, report);

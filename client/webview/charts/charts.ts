@@ -8,6 +8,7 @@ import { withoutEarlierRun } from '../../../runtime/charts/drawing/without-earli
 import type { ChartSettings, EarlierChart, ResultsView } from '../../messages.ts';
 import { createEarlierRun, withEarlier } from '../earlier-run.ts';
 import { element } from '../element.ts';
+import type { PointOrigin } from '../point-view.ts';
 import { type ChartView, createChartView } from './chart-view.ts';
 import { figureImage } from './figure-image.ts';
 import { createSmallCharts } from './small-charts.ts';
@@ -35,7 +36,7 @@ export interface ChartsOptions {
   /** Called to save a chart as a file. */
   onSave(index: number): void;
   /** Called with the run of a mark that was clicked. */
-  onOpenPoint(row: ExperimentReport['rows'][number]): void;
+  onOpenPoint(row: ExperimentReport['rows'][number], origin: PointOrigin): void;
   /** Draws a chart with other options. */
   onRedraw(index: number, choice: ChartChoice, earlier?: EarlierChart): Promise<ChartModel | null>;
   /** Called to write the options of a chart to the source. */
@@ -81,7 +82,7 @@ export function createCharts({
           // The first chart draws itself after this call.
           if (index === 0) queueMicrotask(small.redraw);
         },
-        onOpenPoint,
+        onOpenPoint: (row) => onOpenPoint(row, { element: charts[index].element, chart: charts[index].shown() }),
         onSave: () => onSave(index),
         onWrite: (choice) => onWrite(index, choice),
         onRedraw: (choice) => redraw(index, choice),
@@ -95,6 +96,15 @@ export function createCharts({
     if (charts[index].element.parentElement === container) return;
     const next = charts.slice(index + 1).find((chart) => chart.element.parentElement === container);
     container.insertBefore(charts[index].element, next?.element ?? null);
+  }
+
+  /** They follow the charts of the file's `chart` lines, or else the first chart. */
+  function placeSmallCharts(models: readonly ChartModel[]): void {
+    const last = charts.findLast((chart, index) => !models[index].isDefault && chart.element.parentElement === root);
+    const anchor = (last ?? charts.at(0))?.element;
+    // An opened point stays directly below its chart.
+    const previous = anchor?.nextElementSibling?.matches('.point') ? anchor.nextElementSibling : anchor;
+    if (small.element.previousElementSibling !== previous) previous?.after(small.element);
   }
 
   return {
@@ -124,7 +134,7 @@ export function createCharts({
         const previousAnswer = index > 0 ? answerOf(wanted[index - 1]) : undefined;
         if (report) charts[index].show(model, { ...report, previousAnswer });
       });
-      if (small.element.previousElementSibling !== charts[0]?.element) charts[0]?.element.after(small.element);
+      placeSmallCharts(wanted);
       small.show(isDrawable ? earlier.otherCurves() : []);
       return charts.length;
     },

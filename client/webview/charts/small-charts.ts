@@ -1,9 +1,10 @@
-/** The other curves of a sweep, side by side below its first chart. They follow its legend and its smoothing. */
+/** The other curves of a sweep, side by side. They follow the legend and the smoothing of its first chart. */
 import type { ChartModel } from '../../../runtime/api/report.ts';
 import { withHidden } from '../../../runtime/charts/drawing/shown-chart.ts';
 import type { ChartSettings } from '../../messages.ts';
 import { element } from '../element.ts';
-import { type ChartView, createChartView } from './chart-view.ts';
+import type { ChartView } from './chart-view.ts';
+import { createEnlargeableChart } from './enlargeable-chart.ts';
 
 export interface SmallCharts {
   readonly element: HTMLElement;
@@ -33,7 +34,7 @@ export function createSmallCharts(first: FirstChart): SmallCharts {
     for (const { view } of charts.splice(all.length)) view.dispose();
     while (charts.length < all.length) {
       const settings: ChartSettings = {};
-      const view = createChartView(undefined, settings);
+      const view = createEnlargeableChart(settings);
       charts.push({ view, settings });
       grid.append(view.element);
     }

@@ -27,10 +27,13 @@ export interface CollectiveHost {
   readonly requests: PointRequests;
   post(message: FromPanel): void;
   report(): ReportOfPoints & Pick<ExperimentReport, 'metrics'>;
+  /** The name of a point that is compared with `other`. */
+  nameBeside(point: Row, other: Row): string;
   onCompare(rival: Row | undefined): void;
 }
 
-export function createCollectiveView({ requests, post, report, onCompare }: CollectiveHost): CollectiveView {
+export function createCollectiveView(host: CollectiveHost): CollectiveView {
+  const { requests, post, report } = host;
   let points: readonly OpenedPoint[] = [];
   const rivals = element('div');
   const status = element('span', { role: 'status' });
@@ -134,7 +137,7 @@ export function createCollectiveView({ requests, post, report, onCompare }: Coll
       requests.cancel();
       points = next;
       comparison.replaceChildren();
-      showRivals(rivals, report(), points, onCompare);
+      showRivals(rivals, report(), points, host);
       timelines.show(points);
       drawExplanations();
       requestNext();

@@ -1,14 +1,14 @@
-/** The list from which a second point is chosen, and the names that tell two points apart. */
+/** The list from which a second point is chosen. */
 import type { ExperimentReport } from '../../../runtime/api/report.ts';
-import { cellText } from '../../../runtime/charts/tables/seed-means.ts';
-import { type AxisText, distinctName } from '../../../runtime/report/explanation/comparison-text.ts';
 import { element } from '../element.ts';
 import type { Row } from '../table/row-of-point.ts';
+import type { CollectiveHost } from './collective-view.ts';
 import type { OpenedPoint } from './opened-point.ts';
 
 const MAX_OFFERED = 100;
 
 type Axes = ExperimentReport['axes'];
+type Host = Pick<CollectiveHost, 'nameBeside' | 'onCompare'>;
 
 export const countDifferences = (a: Row, b: Row, axes: Axes): number =>
   axes.filter(({ name }) => (a[name] ?? null) !== (b[name] ?? null)).length;
@@ -18,23 +18,13 @@ export function showRivals(
   container: HTMLElement,
   report: Pick<ExperimentReport, 'rows' | 'axes'>,
   points: readonly OpenedPoint[],
-  onChoose: (rival: Row | undefined) => void,
+  host: Host,
 ): void {
   for (const [index, point] of points.entries())
-    point.name = points.length > 1 ? nameBeside(point.axes, points[1 - index].axes, report.axes) : '';
+    point.name = points.length > 1 ? host.nameBeside(point.axes, points[1 - index].axes) : '';
   const hadFocus = container.contains(document.activeElement);
-  container.replaceChildren(rivalList(report, points[0].axes, points[1]?.axes, onChoose) ?? '');
+  container.replaceChildren(rivalList(report, points[0].axes, points[1]?.axes, host) ?? '');
   if (hadFocus) container.querySelector('select')?.focus();
-}
-
-function nameBeside(own: Row, other: Row, axes: Axes): string {
-  const textsOf = (row: Row): readonly AxisText[] =>
-    axes.map((axis) => ({
-      name: axis.name,
-      text: cellText(row, axis),
-      standsAlone: typeof row[axis.name] === 'string',
-    }));
-  return distinctName(textsOf(own), textsOf(other));
 }
 
 /** Offers the points that differ least from `open` first. `undefined` if there is no other point. */
@@ -42,7 +32,7 @@ function rivalList(
   { rows, axes }: Pick<ExperimentReport, 'rows' | 'axes'>,
   open: Row,
   rival: Row | undefined,
-  onChoose: (rival: Row | undefined) => void,
+  { nameBeside, onCompare }: Host,
 ): HTMLElement | undefined {
   const isRival = (row: Row): boolean => rival !== undefined && countDifferences(row, rival, axes) === 0;
   const offered = rows
@@ -55,8 +45,8 @@ function rivalList(
     'select',
     { title: 'Or hold Ctrl, Cmd or Shift, and click a second row or a second point of a chart' },
     element('option', {}, 'no other point'),
-    ...offered.map(({ row }) => element('option', { selected: isRival(row) }, nameBeside(row, open, axes))),
+    ...offered.map(({ row }) => element('option', { selected: isRival(row) }, nameBeside(row, open))),
   );
-  list.addEventListener('change', () => onChoose(offered[list.selectedIndex - 1]?.row));
+  list.addEventListener('change', () => onCompare(offered[list.selectedIndex - 1]?.row));
   return element('label', { class: 'rival' }, 'Compare with', list);
 }

@@ -19,7 +19,10 @@ import type { OpenedPoint } from './opened-point.ts';
 import { countDifferences, showRivals } from './rival-list.ts';
 import { trainingCard } from './training-card.ts';
 
-export type TrainingView = Pick<CollectiveView, 'element' | 'show'>;
+export interface TrainingView extends Pick<CollectiveView, 'element' | 'show'> {
+  /** Starts the reruns of the shown points. */
+  explain(): void;
+}
 
 const rerunsOf = ({ explained }: OpenedPoint): TrainingExplanation | undefined =>
   explained?.kind === 'trainingExplanation' ? explained.explanation : undefined;
@@ -134,8 +137,9 @@ export function createTrainingView(host: CollectiveHost): TrainingView {
       isConfirmed = false;
       const { rows, axes } = report();
       const seed = points[0].axes.seed;
-      showRivals(rivals, { rows: rows.filter((row) => row.seed === seed), axes }, points, host.onCompare);
+      showRivals(rivals, { rows: rows.filter((row) => row.seed === seed), axes }, points, host);
       enter('idle');
     },
+    explain: requestNext,
   };
 }

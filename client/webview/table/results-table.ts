@@ -226,8 +226,8 @@ export function createResultsTable({ onOpenPoint, onChange, before }: ResultsTab
     arrange();
     const what = `${isSingle ? 'The only point' : 'Each finished point'} of ${report.experiment}`;
     const means = shown === report ? '' : `: ${seedsNote(report)}`;
-    const hint = isSingle ? '' : '; click a column title to sort';
-    caption.textContent = `${what}${means}. Hover over a number for its exact value${hint}.`;
+    const hint = isSingle ? 'Click it to open it' : 'Click a row to open it, or a column title to sort';
+    caption.textContent = `${what}${means}. ${hint}. Hover over a number for its exact value.`;
     table.setAttribute('aria-rowcount', String(rows.length + 1));
     drawHead();
     fixWidths(report.progress.done === report.progress.total);

@@ -13,6 +13,7 @@ const quantity = v.object({ label: v.string(), unit: v.string(), shownAs: column
 const candidate = v.object({
   name: v.string(),
   axes: axisValues,
+  tuned: v.exactOptional(axisValues),
   value: v.nullable(v.number()),
   earliest: optionalNumber,
   shortfall: v.exactOptional(v.picklist(SHORTFALLS)),

@@ -8,11 +8,15 @@ import { descriptionNote, warningNote } from '../../base/notes/note.ts';
 import { busyLinkText, sharesOf, sharesText, timeFactors, totalTime } from '../explanation/training/time-factors.ts';
 import { BUSY } from '../explanation/words.ts';
 import type { FinishedPoint } from '../finished-points.ts';
+import { namesOfPoints } from '../looks/point-names.ts';
 import type { Results } from '../results.ts';
 import { withPoint } from './fabric-answer.ts';
 
 const severityOf = ({ busiestLink }: SummaryRecord): number =>
   busiestLink?.isOverloaded ? Infinity : (busiestLink?.utilization ?? 0);
+
+const nameOf = (point: FinishedPoint, results: Results): Note['data'] =>
+  results.grid.nPoints > 1 ? { point: namesOfPoints([point], results)[0] } : {};
 
 export function withTimeShares(
   answer: Answer | undefined,
@@ -33,11 +37,11 @@ function sharesNote(results: Results, points: readonly FinishedPoint[]): Note | 
   const { point, factors } = timed.reduce((a, b) => (totalTime(b.factors) > totalTime(a.factors) ? b : a));
   const shares = sharesOf(factors);
   if (shares.length === 1 && (shares[0][0] === 'computing' || factors.computing === 0)) return undefined;
-  return descriptionNote(
-    'time/shares',
-    sharesText(factors, withPoint(point, results, points)),
-    Object.fromEntries(shares),
-  );
+  const where = withPoint(point, results, points);
+  return descriptionNote('time/shares', sharesText(factors, where), {
+    ...Object.fromEntries(shares),
+    ...nameOf(point, results),
+  });
 }
 
 /** Of all runs, it takes the one with the highest utilization. */
@@ -57,7 +61,9 @@ function withBusiestLink(
   if (isOverloaded) return withWarning(answer, name, where);
   if (utilization < BUSY) return answer;
   const sentence = busyLinkText(run.busiestLink, where);
-  return withSentences(answer, [descriptionNote('link/busiest', sentence, { link: name, utilization })]);
+  return withSentences(answer, [
+    descriptionNote('link/busiest', sentence, { link: name, utilization, ...nameOf(point, results) }),
+  ]);
 }
 
 /** For a search, whose answer is about its best trial and not about links. */

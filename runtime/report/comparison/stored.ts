@@ -32,9 +32,14 @@ function storedStandings(
   function candidateOf(entry: Entry, first: Entry): RankedCandidate {
     const { value, shortfall } = entry.score;
     const earliest = earliestOf(entry.score);
+    const chosen = results.chosenAt?.(entry.point);
+    const run = results.finished
+      .slice(entry.point * results.nRepeats, (entry.point + 1) * results.nRepeats)
+      .find(Boolean);
     return {
       name: field.nameOf(entry.point),
       axes: valuesAt(entry.point, hasRivals ? field.candidates : field.conditions),
+      ...(chosen && run && { tuned: Object.fromEntries(Object.keys(chosen).map((axis) => [axis, run.axes[axis]])) }),
       value: Number.isFinite(value) ? value : null,
       ...(earliest !== undefined && { earliest }),
       ...(shortfall && { shortfall }),

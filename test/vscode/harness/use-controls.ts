@@ -162,7 +162,7 @@ async function chooseAxes(chart: Locator, check: Check): Promise<void> {
 export const otherEntry = (list: Locator): Promise<string | undefined> =>
   list.evaluate((node) => Array.from((node as HTMLSelectElement).options).find(({ selected }) => !selected)?.value);
 
-/** Checks that the open point has the value of its row in `column`, unless it is unfinished, and returns its heading. */
+/** Checks that the open point has the value of its row in `column`, unless it is unfinished, and returns its axis values. */
 export async function checkPoint(host: PanelHost, after: string, column: string): Promise<string> {
   const point = host.panel.locator('.point');
   // On a busy machine, a short run without stored curves is too slow to be replayed unasked.
@@ -171,13 +171,13 @@ export async function checkPoint(host: PanelHost, after: string, column: string)
   if (await question.isVisible()) await point.getByRole('button', { name: 'Start the replay' }).click();
   await point.locator(PLOTS).first().waitFor();
   await point.locator('.explaining').waitFor({ state: 'hidden' });
-  const place = (await point.locator('h2').first().textContent())?.replaceAll('\u00a0', ' ') ?? '';
+  const place = (await point.locator('h2').first().getAttribute('title')) ?? '';
   if (await point.getByText('Unfinished:').count()) {
     await checkViews(host, after);
     return place;
   }
   const rows = await host.panel.locator('.figures table').evaluate(readRows);
-  const parts = place === 'The only point' ? [] : place.split(/, (?=\w+ = )/).map((part) => part.split(' = '));
+  const parts = place === '' ? [] : place.split(/, (?=\w+ = )/).map((part) => part.split(' = '));
   const own = rows.filter((row) => parts.every(([name, value]) => row[name] === value));
   assert.equal(own.length, 1, `one row is ${place} after ${after}`);
   let value: string | undefined;

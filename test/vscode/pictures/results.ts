@@ -81,7 +81,7 @@ export const RESULTS: readonly Picture[] = [
       await runText(stage, 'why.syncline', exampleIn('docs/tutorial/study.md', 'study'));
       await panel.locator('.figures tbody button').nth(1).click();
       await panel.getByLabel('Compare with').selectOption('fewerBytes');
-      await panel.getByRole('button', { name: 'Explain' }).click();
+      await panel.locator('.point').getByRole('button', { name: 'Explain' }).click();
       await panel.getByText('Other changes and limitations').nth(1).waitFor({ timeout: HANG_LIMIT });
       await panel.locator('.point').evaluate((point) => point.scrollIntoView());
       await capture(panel.locator('.point'), file, { downTo: panel.locator('.training-explanation') });
