@@ -15,14 +15,16 @@ const MIN_STATEMENTS = 64;
 /** Limits the memory of a kept call. */
 const MAX_ITEMS = 100_000;
 
+/** Whether the result follows from the arguments. For a `fn`, the calls in its definition must be tested too. */
+export const isPureCall = (call: CallExpr): boolean =>
+  isDeclaredCall(call) || LIST_CALLS.has(call.fn) || FUNCTIONS.some(({ name }) => name === call.fn);
+
 export function withLastResult(call: CallExpr, invoke: Invoke, runtime: BodyRuntime): Invoke {
   const { interpreter, functions, statementWatcher } = runtime;
   const { definition } = call;
   if (!definition || statementWatcher) return invoke;
   // Plugins and the functions of a body may be random, or keep a state.
-  const isImpure = (one: CallExpr): boolean =>
-    Object.hasOwn(functions, one.fn) ||
-    !(isDeclaredCall(one) || LIST_CALLS.has(one.fn) || FUNCTIONS.some(({ name }) => name === one.fn));
+  const isImpure = (one: CallExpr): boolean => Object.hasOwn(functions, one.fn) || !isPureCall(one);
   let isPure: boolean | undefined;
   let last: { readonly args: unknown; readonly result: unknown; readonly size: number } | undefined;
   return (frame) => {

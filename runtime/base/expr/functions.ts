@@ -2,6 +2,7 @@
 
 import type { Value } from '../../api/expr.ts';
 import type { FunctionParam, Signature } from '../../api/function.ts';
+import type { SimdRule } from '../vector/wasm-encoding.ts';
 import { sameValue } from './same-value.ts';
 
 type PartialDerivative = (result: number, ...args: number[]) => number;
@@ -19,6 +20,9 @@ export interface FunctionInfo extends Signature {
    * functions of lists, which formulas do not apply by component.
    */
   readonly derivative: 0 | ((k: number) => PartialDerivative);
+  /** `apply` and `derivative(0)` in WebAssembly, with the same bits. If absent, compiled losses call JavaScript. */
+  readonly simd?: SimdRule;
+  readonly simdDerivative?: SimdRule;
   /** Processor time per element in ns, if it is more than for an addition. */
   readonly time?: number;
   /** Whether one argument can limit another one that is infinite. */
@@ -34,27 +38,50 @@ const ANGLE: Partial<FunctionParam> = {
 const LIST: FunctionParam = { name: 'list', takes: 'list', doc: 'A list of any values.' };
 
 export const FUNCTIONS: readonly FunctionInfo[] = [
-  { ...extreme('min', 'The smallest of its arguments, or of the items of one list.', Math.min), isUpperBounded: true },
-  extreme('max', 'The largest of its arguments, or of the items of one list.', Math.max),
-  unary('abs', 'same', 'The absolute value of a quantity.', Math.abs, (_, x) => Math.sign(x)),
-  unary('floor', 'number', 'The largest integer that is at most x.', Math.floor, 0),
-  unary('ceil', 'number', 'The smallest integer that is at least x.', Math.ceil, 0),
+  {
+    ...extreme('min', 'The smallest of its arguments, or of the items of one list.', Math.min),
+    simd: (a, b) => [a, b, 'min'],
+    isUpperBounded: true,
+  },
+  {
+    ...extreme('max', 'The largest of its arguments, or of the items of one list.', Math.max),
+    simd: (a, b) => [a, b, 'max'],
+  },
+  {
+    ...unary('abs', 'same', 'The absolute value of a quantity.', Math.abs, (_, x) => Math.sign(x)),
+    simd: (x) => [x, 'abs'],
+  },
+  { ...unary('floor', 'number', 'The largest integer that is at most x.', Math.floor, 0), simd: (x) => [x, 'floor'] },
+  { ...unary('ceil', 'number', 'The smallest integer that is at least x.', Math.ceil, 0), simd: (x) => [x, 'ceil'] },
   unary('round', 'number', 'The nearest integer; halves are rounded up.', Math.round, 0),
-  unary(
-    'sqrt',
-    'root',
-    'The square root; the square root of B^2 is B.',
-    Math.sqrt,
-    (y) => 1 / (2 * y),
-    3,
-    NON_NEGATIVE,
-  ),
+  {
+    ...unary(
+      'sqrt',
+      'root',
+      'The square root; the square root of B^2 is B.',
+      Math.sqrt,
+      (y) => 1 / (2 * y),
+      3,
+      NON_NEGATIVE,
+    ),
+    simd: (x) => [x, 'sqrt'],
+    simdDerivative: (y, _x) => ['one', y, y, 'add', 'div'],
+  },
   unary('log2', 'number', 'The logarithm to base 2.', Math.log2, (_, x) => 1 / (Math.LN2 * x), 20, NON_NEGATIVE),
-  unary('log', 'number', 'The natural logarithm.', Math.log, (_, x) => 1 / x, 20, NON_NEGATIVE),
-  unary('exp', 'number', 'The exponential function: e to the power of x.', Math.exp, (y) => y, 20),
+  {
+    ...unary('log', 'number', 'The natural logarithm.', Math.log, (_, x) => 1 / x, 20, NON_NEGATIVE),
+    simdDerivative: (_y, x) => ['one', x, 'div'],
+  },
+  {
+    ...unary('exp', 'number', 'The exponential function: e to the power of x.', Math.exp, (y) => y, 20),
+    simdDerivative: (y, _x) => y,
+  },
   unary('sin', 'number', 'The sine of x, in radians.', Math.sin, (_, x) => Math.cos(x), 15, ANGLE),
   unary('cos', 'number', 'The cosine of x, in radians.', Math.cos, (_, x) => -Math.sin(x), 15, ANGLE),
-  unary('tanh', 'number', 'The hyperbolic tangent of x, between -1 and 1.', Math.tanh, (y) => 1 - y * y, 30),
+  {
+    ...unary('tanh', 'number', 'The hyperbolic tangent of x, between -1 and 1.', Math.tanh, (y) => 1 - y * y, 30),
+    simdDerivative: (y, _x) => ['one', y, y, 'mul', 'sub'],
+  },
   unary('sign', 'number', '-1, 0 or 1: the sign of x.', sign, 0, 5),
   {
     name: 'clip',

@@ -1,5 +1,7 @@
 /** The operators on two numbers. All evaluators, automatic differentiation and the time estimates use these records. */
+
 import type { BinaryOperator } from '../../api/expr.ts';
+import type { Code, SimdRule } from '../vector/wasm-encoding.ts';
 
 /** What a derivative is built from. `op` applies an operator or function by its name. */
 export interface Terms<T> {
@@ -18,6 +20,8 @@ export interface Operator {
   readonly isComparison?: true;
   /** The same in JavaScript. If absent, generated loops call `apply`. */
   readonly text?: (...args: string[]) => string;
+  /** The same in WebAssembly, with the same bits. If absent, compiled losses call JavaScript. */
+  readonly simd?: SimdRule;
   /** The same for `n` pairs. Each operator has its own loop, because a shared one could not inline `apply`. */
   readonly kernel?: (out: Float64Array, a: Float64Array, b: Float64Array, n: number) => void;
   /** The partial derivatives by the operands. Absent if the operator is piecewise constant. */
@@ -31,10 +35,11 @@ const floorDivide = (a: number, b: number): number => Math.floor(a / b);
 /** The remainder has the sign of the divisor, so that (r - s) mod n is a rank. */
 export const modulo = (a: number, b: number): number => a - b * floorDivide(a, b);
 
-const comparison = (symbol: string, apply: Operator['apply']): Operator => ({
+const comparison = (symbol: string, instruction: Code, apply: Operator['apply']): Operator => ({
   apply,
   isComparison: true,
   text: (a, b) => `${a} ${symbol} ${b} ? 1 : 0`,
+  simd: (a, b) => [a, b, instruction, 'one', 'and'],
 });
 
 /** `and`, `or` and `xor` take conditions, and have no record. */
@@ -42,6 +47,7 @@ export const OPERATORS: Readonly<Partial<Record<BinaryOperator, Operator>>> = {
   '+': {
     apply: (a, b) => a + b,
     text: (a, b) => `${a} + ${b}`,
+    simd: (a, b) => [a, b, 'add'],
     kernel(out, a, b, n) {
       for (let i = 0; i < n; i++) out[i] = a[i] + b[i];
     },
@@ -50,6 +56,7 @@ export const OPERATORS: Readonly<Partial<Record<BinaryOperator, Operator>>> = {
   '-': {
     apply: (a, b) => a - b,
     text: (a, b) => `${a} - ${b}`,
+    simd: (a, b) => [a, b, 'sub'],
     kernel(out, a, b, n) {
       for (let i = 0; i < n; i++) out[i] = a[i] - b[i];
     },
@@ -58,6 +65,7 @@ export const OPERATORS: Readonly<Partial<Record<BinaryOperator, Operator>>> = {
   '*': {
     apply: (a, b) => a * b,
     text: (a, b) => `${a} * ${b}`,
+    simd: (a, b) => [a, b, 'mul'],
     kernel(out, a, b, n) {
       for (let i = 0; i < n; i++) out[i] = a[i] * b[i];
     },
@@ -66,6 +74,7 @@ export const OPERATORS: Readonly<Partial<Record<BinaryOperator, Operator>>> = {
   '/': {
     apply: (a, b) => a / b,
     text: (a, b) => `${a} / ${b}`,
+    simd: (a, b) => [a, b, 'div'],
     kernel(out, a, b, n) {
       for (let i = 0; i < n; i++) out[i] = a[i] / b[i];
     },
@@ -98,10 +107,10 @@ export const OPERATORS: Readonly<Partial<Record<BinaryOperator, Operator>>> = {
     },
     time: 3,
   },
-  '<': comparison('<', (a, b) => (a < b ? 1 : 0)),
-  '<=': comparison('<=', (a, b) => (a <= b ? 1 : 0)),
-  '>': comparison('>', (a, b) => (a > b ? 1 : 0)),
-  '>=': comparison('>=', (a, b) => (a >= b ? 1 : 0)),
-  '==': comparison('===', (a, b) => (a === b ? 1 : 0)),
-  '!=': comparison('!==', (a, b) => (a !== b ? 1 : 0)),
+  '<': comparison('<', 'lt', (a, b) => (a < b ? 1 : 0)),
+  '<=': comparison('<=', 'le', (a, b) => (a <= b ? 1 : 0)),
+  '>': comparison('>', 'gt', (a, b) => (a > b ? 1 : 0)),
+  '>=': comparison('>=', 'ge', (a, b) => (a >= b ? 1 : 0)),
+  '==': comparison('===', 'eq', (a, b) => (a === b ? 1 : 0)),
+  '!=': comparison('!==', 'ne', (a, b) => (a !== b ? 1 : 0)),
 };

@@ -19,6 +19,7 @@ export interface Operation extends Omit<Operator, 'apply'> {
   readonly apply: (...args: number[]) => number;
   /** Functions have this in place of `partials`. */
   readonly derivative?: FunctionInfo['derivative'];
+  readonly simdDerivative?: FunctionInfo['simdDerivative'];
 }
 
 /** The product of the chain rule. A value without effect, such as a branch that is not taken, needs no derivative. */
@@ -30,17 +31,25 @@ const OPERATIONS: readonly Operation[] = [
     name: 'square',
     apply: (a) => a * a,
     text: (a) => `${a} * ${a}`,
+    simd: (a) => [a, a, 'mul'],
     kernel(out, a, _b, n) {
       for (let i = 0; i < n; i++) out[i] = a[i] * a[i];
     },
     partials: ({ a, two, op }) => [op('*', two, a)],
   },
-  { name: 'negated', apply: (a) => -a, text: (a) => `-${a}`, partials: ({ one, op }) => [op('negated', one)] },
+  {
+    name: 'negated',
+    apply: (a) => -a,
+    text: (a) => `-${a}`,
+    simd: (a) => [a, 'neg'],
+    partials: ({ one, op }) => [op('negated', one)],
+  },
   { name: 'not', apply: (a) => (a === 0 ? 1 : 0), text: (a) => `${a} === 0 ? 1 : 0` },
   {
     name: 'if',
     apply: (c, a, b) => (c !== 0 ? a : b),
     text: (c, a, b) => `${c} !== 0 ? ${a} : ${b}`,
+    simd: (c, a, b) => [a, b, c, 'zero', 'ne', 'bitselect'],
     partials: ({ a, zero, op }) => [zero, op('!=', a, zero), op('==', a, zero)],
     time: 3,
   },
@@ -48,6 +57,7 @@ const OPERATIONS: readonly Operation[] = [
     name: 'chainRule',
     apply: chainRule,
     text: (a, b) => `${a} === 0 || ${b} === 0 ? 0 : ${a} * ${b}`,
+    simd: (a, b) => [a, b, 'mul', a, 'zero', 'eq', b, 'zero', 'eq', 'or', 'andNot'],
   },
   ...FUNCTIONS.filter(({ ofList }) => !ofList),
 ];
@@ -57,7 +67,7 @@ const operationNamed = (name: string): Operation | undefined => OPERATIONS.find(
 /** The outermost operation of an expression, if it applies by element. */
 export const operationIn = (expr: Expr): Operation | undefined => operationNamed(operationOf(expr));
 
-export function applied(name: string, ...args: readonly Formula[]): Formula {
+export function applied(name: string, ...args: readonly Formula[]): Extract<Formula, { args: unknown }> {
   const operation = operationNamed(name);
   if (!operation) throw new EvaluationError(`\`${name}\` takes no vectors`);
   return { operation, args };
