@@ -7,6 +7,7 @@ import { clipped } from '../../runtime/charts/drawing/clip-shapes.ts';
 import { drawnAxes } from '../../runtime/charts/drawing/drawn-axes.ts';
 import { segmentsOf } from '../../runtime/charts/drawing/log-scale.ts';
 import type { Point } from '../../runtime/charts/drawing/shape.ts';
+import { startsAtZero } from '../../runtime/charts/drawing/starts-at-zero.ts';
 import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
 import { createDots, type Dots } from './dots.ts';
 import { letterOf, type Paint, PLAIN } from './inks.ts';
@@ -24,9 +25,9 @@ export function drawSeries(model: SeriesChartModel, width: number, paint: Paint)
   const bare = series.map((one) => ({ ...one, points: one.points.map(({ x, y }) => ({ x, y })) }));
   const axes = drawnAxes({ ...model, series: bare });
   const { groups: names, labelOf, heightOf, xs, ys, zero, titles } = axes;
-  const { fromZero, isConnected } = FORMS[model.kind];
+  const { isConnected } = FORMS[model.kind];
   const positionOf = (x: number | string) => names?.indexOf(x) ?? axes.positionOf(x as number);
-  const y = chartScale(model.y, model.y.range ?? ys, { fromZero: fromZero && !model.y.range, zero: zero.y });
+  const y = chartScale(model.y, model.y.range ?? ys, { fromZero: startsAtZero(model) && !model.y.range, zero: zero.y });
   const x = names
     ? chartScale({ ...model.x, unit: '', scale: 'linear' }, [...names.keys()])
     : chartScale(model.x, model.x.range ?? xs, { zero: zero.x });

@@ -145,12 +145,12 @@ function drawnFrame(
     way.map((vertex) => placeOf[vertex]).filter((place, i, all) => place !== all[i - 1]);
   const isSeen = (way: readonly number[]) => way.length > 1;
   const transfers = new Map<string, { transfer: Frame['transfers'][number]; n: number }>();
-  for (const { way: whole, adds, label } of frame.transfers) {
+  for (const { way: whole, adds, label, isFaulty } of frame.transfers) {
     const way = wayOf(whole);
     if (!isSeen(way)) continue;
-    const key = `${adds} ${way}`;
+    const key = `${adds} ${isFaulty} ${way}`;
     const n = (transfers.get(key)?.n ?? 0) + 1;
-    transfers.set(key, { transfer: { way, adds, label: n > 1 ? `${n}×` : label }, n });
+    transfers.set(key, { transfer: { way, adds, label: n > 1 ? `${n}×` : label, ...(isFaulty && { isFaulty }) }, n });
   }
   return {
     ...frame,
@@ -159,6 +159,7 @@ function drawnFrame(
       shared: frame.shared.map(({ way, count }) => ({ way: wayOf(way), count })).filter(({ way }) => isSeen(way)),
     }),
     route: frame.route.map(wayOf).filter(isSeen),
+    ...(frame.idle && { idle: ranks.map((own) => own.every((vertex) => frame.idle?.[vertex] ?? true)) }),
     finished: ranks.map((own) => {
       const shares = own.filter((vertex) => vertex < nRanks).map((rank) => frame.finished[rank]);
       return shares.reduce((sum, share) => sum + share, 0) / shares.length;

@@ -20,11 +20,12 @@ export function describeNetwork(picture: NetworkPicture): string {
   return `${count(nRanks, 'rank')}${switches}, ${count(ends.length / 2, 'cable')}${ends.length > 0 ? speed : ''}`;
 }
 
-function describeSpeed({ speeds }: NetworkPicture, speed: number): string {
+function describeSpeed({ speeds, shownAs }: NetworkPicture, speed: number): string {
+  const unit = shownAs ?? 'B/s';
   const { forward, back } = speeds[speed];
-  if (forward === back) return `${formatQuantity(forward, 'B/s')} each way`;
-  if (forward === 0 || back === 0) return `${formatQuantity(forward + back, 'B/s')} one way`;
-  return `${formatQuantity(forward, 'B/s')} and ${formatQuantity(back, 'B/s')} back`;
+  if (forward === back) return `${formatQuantity(forward, unit)} each way`;
+  if (forward === 0 || back === 0) return `${formatQuantity(forward + back, unit)} one way`;
+  return `${formatQuantity(forward, unit)} and ${formatQuantity(back, unit)} back`;
 }
 
 export interface CableWords {

@@ -2,8 +2,9 @@
 import type { NetworkPicture } from '../../runtime/api/network-picture.ts';
 import { element } from '../webview/element.ts';
 import { readTheme } from '../webview/theme.ts';
+import { idleColour, jobColour, SHARED } from './colours.ts';
 import { describeSharing } from './describe.ts';
-import { jobColour, SHARED } from './job-colours.ts';
+import { swatch } from './swatch.ts';
 
 export interface FlowPanel {
   readonly element: HTMLElement;
@@ -24,13 +25,13 @@ export function createFlowPanel(onSeed: (nth: number) => void): FlowPanel {
 
   const restyle = (): void => {
     const all = shown?.jobs ?? [];
-    const swatch = (name: string, job: number) => {
-      const box = element('span', { class: 'swatch', 'aria-hidden': 'true' });
-      box.style.background = jobColour(readTheme(), job);
-      return element('span', { class: 'speed' }, box, name);
-    };
-    const shared = all.length > 1 && shown?.traffic ? [swatch('cables of several jobs', SHARED)] : [];
-    jobs.replaceChildren(...all.map(({ name, does }, job) => swatch(does ? `${name}: ${does}` : name, job)), ...shared);
+    const theme = readTheme();
+    const nPlaced = new Set(all.flatMap(({ ranks }) => ranks)).size;
+    jobs.replaceChildren(
+      ...all.map(({ name, does }, job) => swatch(jobColour(theme, job), does ? `${name}: ${does}` : name, 'rank')),
+      ...(shown?.jobs && nPlaced < shown.nRanks ? [swatch(idleColour(theme), 'idle ranks', 'rank')] : []),
+      ...(all.length > 1 && shown?.traffic ? [swatch(jobColour(theme, SHARED), 'cables of several jobs')] : []),
+    );
   };
   return {
     element: root,

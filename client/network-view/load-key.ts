@@ -8,8 +8,10 @@ import { readTheme } from '../webview/theme.ts';
 import { collidingLoads } from './collisions.ts';
 import { colouredClasses } from './coloured-classes.ts';
 import { type Colouring, hasChoice, trafficScale } from './colouring.ts';
+import { speedColour } from './colours.ts';
 import { percent } from './describe.ts';
 import { speedShares } from './speed-shares.ts';
+import { swatch } from './swatch.ts';
 
 /** More speeds are named by the slowest and the fastest. */
 const MOST_SPEEDS = 6;
@@ -35,14 +37,16 @@ export function createLoadKey(onChoose: (colouring: Colouring) => void): LoadKey
   const root = element('p', { class: 'key' }, choice, bar, title, words);
   let shown: NetworkPicture | undefined;
   const restyle = () => {
-    const { backdrop, palette } = readTheme();
+    const theme = readTheme();
+    const { backdrop, palette } = theme;
     const ramp = colourRamp(backdrop);
-    const colour = (share: number) => ramp.colour(0.15 + 0.85 * share);
+    const colour = (share: number) => (shown?.traffic ? ramp.colour(0.15 + 0.85 * share) : speedColour(theme, share));
     const stops = Array.from({ length: 8 }, (_, i) => colour(i / 7));
     bar.style.background = `linear-gradient(to right, ${stops.join(', ')})`;
     if (!shown || shown.traffic) return;
+    const unit = shown.shownAs ?? 'B/s';
     const classes = colouredClasses(shown).map(({ name, bandwidth }, i) =>
-      swatch(palette[i % palette.length], `${name && `${name}: `}${formatQuantity(bandwidth, 'B/s')}`),
+      swatch(palette[i % palette.length], `${name && `${name}: `}${formatQuantity(bandwidth, unit)}`),
     );
     if (classes.length > 0) {
       bar.hidden = true;
@@ -52,9 +56,9 @@ export function createLoadKey(onChoose: (colouring: Colouring) => void): LoadKey
     const { bandwidths, shareOf } = speedShares(shown.speeds);
     const isList = bandwidths.length <= MOST_SPEEDS;
     bar.hidden = isList;
-    const ofSpeed = (bandwidth: number) => swatch(colour(shareOf(bandwidth)), formatQuantity(bandwidth, 'B/s'));
+    const ofSpeed = (bandwidth: number) => swatch(colour(shareOf(bandwidth)), formatQuantity(bandwidth, unit));
     const [slowest, fastest] = [bandwidths[0], bandwidths[bandwidths.length - 1]];
-    const range = `Cables of ${formatQuantity(slowest, 'B/s')} to ${formatQuantity(fastest, 'B/s')}`;
+    const range = `Cables of ${formatQuantity(slowest, unit)} to ${formatQuantity(fastest, unit)}`;
     words.replaceChildren(...(isList ? bandwidths.toReversed().map(ofSpeed) : [range]));
   };
   restyle();
@@ -87,12 +91,6 @@ function tick(share: number, label: string): HTMLElement {
   const mark = element('span', { class: 'tick' }, label);
   mark.style.left = `${100 * share}%`;
   return mark;
-}
-
-function swatch(colour: string, label: string): HTMLElement {
-  const box = element('span', { class: 'swatch', 'aria-hidden': 'true' });
-  box.style.background = colour;
-  return element('span', { class: 'speed' }, box, label);
 }
 
 /** `most`: the highest `load`. */

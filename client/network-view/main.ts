@@ -123,6 +123,7 @@ onThemeChange(() => {
   drawing.restyle(readTheme());
   key.restyle();
   flows.restyle();
+  player.redraw();
 });
 
 /** `isOld`: the text no longer gives the network that is drawn. */

@@ -7,8 +7,8 @@ import type { Point } from '../../runtime/charts/network/layout/points.ts';
 import type { Theme } from '../webview/theme.ts';
 import { addCable } from './add-cable.ts';
 import { type Brush, isNode, NODE_RADIUS, RANK_RADIUS } from './brush.ts';
+import { idleColour, jobColour, speedColour } from './colours.ts';
 import type { Frame } from './frame.ts';
-import { jobColour } from './job-colours.ts';
 import { paintChunks, paintFinished, paintSharing, paintWays } from './paint-step.ts';
 import { cablesAt, type Hit, type Scene, SWITCH_RADIUS } from './scene.ts';
 
@@ -36,8 +36,10 @@ export function paintScene(
   const ratio = devicePixelRatio;
   context.setTransform(k * ratio, 0, 0, k * ratio, x * ratio, y * ratio);
   const ramp = colourRamp(theme.backdrop);
+  const colourOf = (share: number): string =>
+    picture.traffic ? ramp.colour(0.15 + 0.85 * share) : speedColour(theme, share);
   for (const { path, share, width, job, linkClass } of strokes) {
-    const plain = share === undefined || frame ? cableColour(theme) : ramp.colour(0.15 + 0.85 * share);
+    const plain = share === undefined || frame ? idleColour(theme) : colourOf(share);
     context.strokeStyle = job === undefined ? plain : jobColour(theme, job);
     if (linkClass >= 0 && !frame) context.strokeStyle = theme.palette[linkClass % theme.palette.length];
     context.lineWidth = width / k;
@@ -54,7 +56,7 @@ export function paintScene(
     context.stroke(marked);
   }
   if (frame) paintWays(brush, scene, frame);
-  paintVertices(brush, scene);
+  paintVertices(brush, scene, frame);
   if (frame) paintFinished(brush, scene, frame);
   if (k >= MIN_ZOOM.numbers) paintNumbers(brush, scene);
   else paintSwitchNames(brush, scene);
@@ -110,16 +112,21 @@ function paintSwitchNames({ context, theme, k }: Brush, { picture, points, sides
   }
 }
 
-function paintVertices({ context, theme, k }: Brush, { picture, points, closed }: Scene): void {
+function paintVertices(
+  { context, theme, k }: Brush,
+  { picture, points, closed }: Scene,
+  frame: Frame | undefined,
+): void {
   const { nRanks } = picture;
   const switches = new Path2D();
   const jobOf = new Map(picture.jobs?.flatMap(({ ranks }, job) => ranks.map((rank) => [rank, job] as const)));
-  /** The ranks of each job, and then the idle ones. */
-  const ofJobs = Array.from({ length: (picture.jobs?.length ?? 0) + 1 }, () => new Path2D());
+  const ofJobs = Array.from({ length: picture.jobs?.length ?? 1 }, () => new Path2D());
+  const idle = new Path2D();
   const radius = Math.max(RANK_RADIUS, 1.4 / k);
   const half = Math.max(SWITCH_RADIUS, 2 / k);
   for (const [v, [x, y]] of points.entries()) {
-    const ranks = ofJobs[jobOf.get(v) ?? ofJobs.length - 1];
+    const job = picture.jobs ? jobOf.get(v) : 0;
+    const ranks = job === undefined || frame?.idle?.[v] ? idle : ofJobs[job];
     if (v < nRanks && isNode(closed, v))
       ranks.roundRect(x - NODE_RADIUS, y - NODE_RADIUS, 2 * NODE_RADIUS, 2 * NODE_RADIUS, 0.1);
     else if (v < nRanks) {
@@ -128,9 +135,11 @@ function paintVertices({ context, theme, k }: Brush, { picture, points, closed }
     } else switches.rect(x - half, y - half, 2 * half, 2 * half);
   }
   for (const [job, ranks] of ofJobs.entries()) {
-    context.fillStyle = job === picture.jobs?.length ? cableColour(theme) : jobColour(theme, job);
+    context.fillStyle = jobColour(theme, job);
     context.fill(ranks);
   }
+  context.fillStyle = idleColour(theme);
+  context.fill(idle);
   context.fillStyle = theme.background;
   context.fill(switches);
   context.strokeStyle = theme.foreground;
@@ -221,7 +230,3 @@ function paintFlowCounts({ context, theme, k }: Brush, { picture, points, bends 
     context.fillText(String(countOf(cable)), x, y);
   }
 }
-
-/** Opaque, because transparent lines would add up where thousands overlap. */
-const cableColour = ({ foreground, background, backdrop }: Theme): string =>
-  `color-mix(in srgb, ${foreground} ${/dark|light/.test(backdrop) ? 42 : 75}%, ${background})`;

@@ -1,14 +1,13 @@
 /** Paints a step of a played schedule on its network. */
 import { pointOn } from '../../runtime/charts/network/cable-paths.ts';
-import { TRANSFER_COLOURS } from '../../runtime/charts/network/transfer-colours.ts';
-import type { Theme } from '../webview/theme.ts';
 import { addCable } from './add-cable.ts';
 import { type Brush, isNode, NODE_RADIUS, RANK_RADIUS } from './brush.ts';
+import { faultColour, transferColour } from './colours.ts';
 import type { Frame } from './frame.ts';
 import type { Scene } from './scene.ts';
 
-/** px of a cable with one transfer, and at most. */
-const CABLE_WIDTH = { single: 3, max: 9 } as const;
+/** px of a cable with one transfer, with a faulty one, and at most. */
+const CABLE_WIDTH = { single: 3, faulty: 5, max: 9 } as const;
 /** More counts would hide the network. */
 const MAX_COUNTS = 32;
 /** Chunks on the same cable are drawn side by side, up to this number. */
@@ -39,19 +38,30 @@ export function paintWays(
   context.strokeStyle = theme.foreground;
   context.stroke(whole);
   const paths = [new Path2D(), new Path2D()];
-  for (const { way, adds } of transfers) {
+  const faulty = new Path2D();
+  for (const { way, adds, isFaulty } of transfers) {
     for (let i = 1; i < way.length; i++)
-      addCable(paths[adds ? 0 : 1], points[way[i - 1]], points[way[i]], bendBetween(way[i - 1], way[i]));
+      addCable(
+        isFaulty ? faulty : paths[adds ? 0 : 1],
+        points[way[i - 1]],
+        points[way[i]],
+        bendBetween(way[i - 1], way[i]),
+      );
   }
   context.lineWidth = CABLE_WIDTH.single / k;
   for (const [i, path] of paths.entries()) {
     context.strokeStyle = transferColour(theme, i === 0);
     context.stroke(path);
   }
+  context.lineWidth = CABLE_WIDTH.faulty / k;
+  context.strokeStyle = theme.background;
+  context.stroke(faulty);
+  // Dashes tell it from a reduction, whose orange is close to red.
+  context.setLineDash([10 / k, 4 / k]);
+  context.strokeStyle = faultColour(theme);
+  context.stroke(faulty);
+  context.setLineDash([]);
 }
-
-const transferColour = (theme: Theme, adds: boolean): string =>
-  theme.palette[adds ? TRANSFER_COLOURS.adds : TRANSFER_COLOURS.copies];
 
 export function paintFinished({ context, theme, k }: Brush, { points, closed }: Scene, { finished }: Frame): void {
   const path = new Path2D();
@@ -79,7 +89,7 @@ export function paintChunks(
   const half = Math.max(0.13, 2 / k);
   context.font = `${Math.min(11 / k, 0.2)}px ${theme.fontFamily}`;
   const nAt = new Map<string, number>();
-  for (const { way, adds, label } of transfers) {
+  for (const { way, adds, label, isFaulty } of transfers) {
     const along = progress === undefined ? way.length - 1.5 : Math.min(progress, 0.999) * (way.length - 1);
     const [from, to] = [way[Math.floor(along)], way[Math.floor(along) + 1]];
     const [middleX, middleY] = pointOn(points[from], points[to], bendBetween(from, to), along % 1);
@@ -89,7 +99,7 @@ export function paintChunks(
     const angle = Math.atan2(points[to][1] - points[from][1], points[to][0] - points[from][0]);
     const offset = 2.2 * half * (nBefore % MAX_ABREAST);
     const [x, y] = [middleX - offset * Math.sin(angle), middleY + offset * Math.cos(angle)];
-    context.fillStyle = transferColour(theme, adds);
+    context.fillStyle = isFaulty ? faultColour(theme) : transferColour(theme, adds);
     context.fillRect(x - half, y - half, 2 * half, 2 * half);
     if (k < 34) continue;
     context.fillStyle = theme.background;

@@ -24,11 +24,14 @@ export interface PlayedStep {
 
 /** `step` counts from 1. With `chosen`, only this chunk is shown. */
 export function playedStep(schedule: PlayedSchedule, step: number, chosen: number | undefined): PlayedStep {
-  const { steps, algorithm, ways, nRanks, nChunks } = schedule;
+  const { steps, algorithm, ways, nRanks, nChunks, mistake } = schedule;
   const holdings = holdingsAfter(step, schedule);
   const route = chosen === undefined ? [] : routeOfChunk(schedule, chosen, step);
   const all = steps[step - 1] ?? [];
   const now = chosen === undefined ? all : all.filter(([, chunk, count]) => chosen >= chunk && chosen < chunk + count);
+  const faulty = mistake?.step === step - 1 && mistake.transfer !== undefined ? all[mistake.transfer] : undefined;
+  const active = new Set(all.flatMap((transfer) => ways[transfer[3]]));
+  const idle = Array.from({ length: nRanks }, (_, rank) => !active.has(rank));
   const table = holdings && chunkTable(schedule, holdings);
   const copying = schedule.first ? 'copying' : 'broadcasting';
   const phase = all.length === 0 ? 'starting' : all.some(([adds]) => adds) ? 'reducing' : copying;
@@ -49,16 +52,19 @@ export function playedStep(schedule: PlayedSchedule, step: number, chosen: numbe
         : `${algorithm}, step ${step - 1} (last: ${steps.length - 1}), ${phase}: ${nTransfers}${sharing}`,
     table,
     frame(progress) {
-      const transfers = now.map(([adds, chunk, count, way]) => ({
+      const transfers = now.map(([adds, chunk, count, way], index) => ({
         way: ways[way],
         adds: adds === 1,
         label: `${chunkName(schedule, chunk).replace(/[() ]/g, '')}${count === 1 ? '' : '+'}`,
+        ...(now[index] === faulty && { isFaulty: true }),
       }));
       const finished = Array.from({ length: nRanks }, (_, rank) => finishedBy(rank));
-      return { transfers, shared, route, ...(progress !== undefined && { progress }), finished };
+      return { transfers, shared, route, ...(progress !== undefined && { progress }), idle, finished };
     },
     transfers(nameOf) {
-      const listed = now.slice(0, MOST_TRANSFERS).map((transfer) => describeTransfer(schedule, transfer, nameOf));
+      const listed = now
+        .slice(0, MOST_TRANSFERS)
+        .map((transfer) => `${transfer === faulty ? 'Faulty: ' : ''}${describeTransfer(schedule, transfer, nameOf)}`);
       return now.length > listed.length ? [...listed, `and ${now.length - listed.length} more`] : listed;
     },
     describe(vertex) {

@@ -1,10 +1,13 @@
 /** Plays a schedule on the drawing step by step, with a description of each step in words. */
 import type { PlayedSchedule } from '../../runtime/api/network-picture.ts';
 import { element } from '../webview/element.ts';
+import { readTheme } from '../webview/theme.ts';
 import { button } from './button.ts';
 import { chunkGrid } from './chunk-grid.ts';
+import { faultColour, idleColour, jobColour, transferColour } from './colours.ts';
 import type { Drawing } from './drawing.ts';
 import { chunkName, type PlayedStep, playedStep } from './played-step.ts';
+import { swatch } from './swatch.ts';
 
 /** Duration of a step in ms. */
 const STEP_TIME = 900;
@@ -16,7 +19,7 @@ export interface Player {
   show(schedule: PlayedSchedule | undefined, nameOf?: (vertex: number) => string): void;
   /** For the debugger: pauses at the last of the steps so far, with the table of chunks. */
   follow(sent: PlayedSchedule, nameOf: (vertex: number) => string): void;
-  /** Draws the current step again, after other nodes were opened. */
+  /** Draws the current step again, after other nodes were opened or the theme has changed. */
   redraw(): void;
   /** What a rank holds after the current step; empty if nothing is played. */
   describe(vertex: number): string;
@@ -30,7 +33,7 @@ export function createPlayer(drawing: Pick<Drawing, 'play'>, onClose: () => void
   let played: PlayedStep | undefined;
   /** When the step began; `undefined` during a pause. */
   let started: number | undefined;
-  const { root, play, slider, choice, mistake, status, words, list, chunks, grid } = createControls({
+  const { root, play, slider, choice, key, mistake, status, words, list, chunks, grid } = createControls({
     onPlay: () => (started === undefined ? start() : goTo(step)),
     onStep: (by) => goTo(step + by),
     onClose,
@@ -95,6 +98,7 @@ export function createPlayer(drawing: Pick<Drawing, 'play'>, onClose: () => void
   }
 
   function redraw(): void {
+    key.replaceChildren(...(schedule ? keyEntries(schedule, chosen()) : []));
     if (started === undefined) drawing.play(played?.frame());
   }
 
@@ -131,12 +135,27 @@ export function createPlayer(drawing: Pick<Drawing, 'play'>, onClose: () => void
   };
 }
 
+/** The same for all steps, so that the drawing keeps its height. `chunk` is the only one that is shown. */
+function keyEntries({ mistake }: PlayedSchedule, chunk: number | undefined): readonly HTMLElement[] {
+  const theme = readTheme();
+  return [
+    ...(mistake?.transfer === undefined ? [] : [swatch(faultColour(theme), 'faulty transfer', 'dashed')]),
+    swatch(transferColour(theme, true), 'reduce'),
+    swatch(transferColour(theme, false), 'copy'),
+    ...(chunk === undefined ? [] : [swatch(theme.foreground, 'route of the chunk')]),
+    swatch(jobColour(theme, 0), 'active', 'rank'),
+    swatch(idleColour(theme), 'idle', 'rank'),
+    swatch(transferColour(theme, false), 'has the result', 'rank'),
+  ];
+}
+
 interface Controls {
   readonly root: HTMLElement;
   readonly play: HTMLElement;
   readonly slider: HTMLInputElement;
   /** The only chunk that is shown; empty for all. */
   readonly choice: HTMLSelectElement;
+  readonly key: HTMLElement;
   readonly mistake: HTMLElement;
   readonly status: HTMLElement;
   readonly words: HTMLDetailsElement;
@@ -158,6 +177,7 @@ function createControls({ onPlay, onStep, onClose }: Actions): Controls {
     'aria-label': 'Chunk',
     title: 'Follow one chunk: in MultiTree, each has its own tree',
   });
+  const key = element('p', { class: 'step-key' });
   const mistake = element('p', { class: 'mistake' });
   const status = element('p', { class: 'status', role: 'status' });
   const list = element('ul', {});
@@ -177,13 +197,14 @@ function createControls({ onPlay, onStep, onClose }: Actions): Controls {
       choice,
       button('Close', 'Close the animation', onClose),
     ),
+    key,
     mistake,
     status,
     words,
     chunks,
   );
   root.hidden = true;
-  return { root, play, slider, choice, mistake, status, words, list, chunks, grid };
+  return { root, play, slider, choice, key, mistake, status, words, list, chunks, grid };
 }
 
 function listChunks(choice: HTMLSelectElement, schedule: PlayedSchedule): void {

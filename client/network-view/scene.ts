@@ -8,7 +8,7 @@ import { addCable } from './add-cable.ts';
 import type { ClosedNodes } from './closed-nodes.ts';
 import { colouredClasses } from './coloured-classes.ts';
 import { colourValues } from './colouring.ts';
-import { SHARED } from './job-colours.ts';
+import { SHARED } from './colours.ts';
 import { speedShares } from './speed-shares.ts';
 
 /** Number of colours for the traffic of cables. */

@@ -120,7 +120,7 @@ function countedPoint(results: Results, runs: readonly CountedRun[]): CountedPoi
     ...{ experiment, topology, algorithm },
     colour: (picture) =>
       whole || String(picture.ends) === String(ends)
-        ? { ...(whole ?? picture), title: picture.title, ...ofRun }
+        ? { ...(whole ?? picture), title: picture.title, shownAs: picture.shownAs, ...ofRun }
         : picture,
   };
 }

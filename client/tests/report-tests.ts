@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import type { ClaimResult } from '../../runtime/api/report.ts';
 import type { ResultsView } from '../messages.ts';
 import { claimMessage } from './claim-message.ts';
-import { claimsOf } from './test-items.ts';
+import { claimsOf, claimTextOf } from './test-items.ts';
 
 export interface ReportOptions {
   /** The time of the run. */
@@ -20,9 +20,10 @@ export function reportTests(
 ): void {
   const claims = view.report?.expectations ?? [];
   const failures = view.report?.failures ?? [];
-  const judged = claimsOf(item).map((one) => [one, claims.find(({ text }) => text === one.label)] as const);
+  const judged = claimsOf(item).map((one) => [one, claims.find(({ text }) => text === claimTextOf(one))] as const);
   for (const [one, claim] of judged) {
-    one.description = claim?.oneSeed ? 'one random seed' : undefined;
+    const remarks = [one.label !== claimTextOf(one) && claimTextOf(one), claim?.oneSeed && 'one random seed'];
+    one.description = remarks.filter(Boolean).join(', ') || undefined;
     if (!claim || claim.passed === null) testRun.skipped(one);
     else if (claim.passed) testRun.passed(one, ms);
     else testRun.failed(one, isEditing ? [] : messageOf(one, claim, view), ms);
@@ -56,7 +57,7 @@ function outputOf({ experiment, state, report }: ResultsView): string {
   const claims = report?.expectations ?? [];
   const lines = claims.map((claim) => {
     const mark = claim.passed === null ? '-' : claim.passed ? '✓' : '✗';
-    return `  ${mark} ${claim.text}: ${claimMessage(claim).measured}`;
+    return `  ${mark} ${claim.text}: ${claimMessage(claim).measured}${claim.comment ? ` // ${claim.comment}` : ''}`;
   });
   return [
     `${experiment}: ${state}, ${report?.progress.done ?? 0} of ${report?.progress.total ?? 0} points`,

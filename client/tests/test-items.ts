@@ -20,6 +20,11 @@ export interface TestItems extends vscode.Disposable {
 /** Least ms between updates of the lines of tests while the user types. */
 const MOVE_INTERVAL = 300;
 
+const claimTexts = new WeakMap<vscode.TestItem, string>();
+
+/** The claim as it is written. The label of its item is its comment, if it has one. */
+export const claimTextOf = (item: vscode.TestItem): string | undefined => claimTexts.get(item);
+
 export function createTestItems(language: SynclineLanguage): TestItems {
   const controller = vscode.tests.createTestController('syncline', 'Syncline');
   const edited = new Set<vscode.TextDocument>();
@@ -123,8 +128,10 @@ function experimentItems(
     item.range = new vscode.Range(startLine, startCharacter, endLine, endCharacter);
     item.children.replace(
       claims.map(({ text }, c) => {
-        const claim = controller.createTestItem(`${experimentId(uri, name)}#${c}`, text, uri);
-        const line = places.experiments[i].claims[c].startLine;
+        const { startLine: line, comment } = places.experiments[i].claims[c];
+        const claim = controller.createTestItem(`${experimentId(uri, name)}#${c}`, comment ?? text, uri);
+        claimTexts.set(claim, text);
+        claim.description = comment && text;
         claim.range = new vscode.Range(line, 0, line, 0);
         claim.sortText = String(c).padStart(4, '0');
         return claim;

@@ -8,6 +8,8 @@ import { element, prose } from './element.ts';
 
 export interface Claims {
   readonly element: HTMLElement;
+  /** The first failed claim, which stands above the answer. */
+  readonly firstFailure: HTMLElement;
   /** `final` is `true` when no more points will finish. */
   show(claims: readonly ClaimResult[], final: boolean): void;
 }
@@ -15,9 +17,11 @@ export interface Claims {
 export function createClaims(post: (message: FromPanel) => void): Claims {
   const list = element('ul', { class: 'claims' });
   const root = element('section', { class: 'card' }, element('h2', {}, 'Claims'), list);
+  const firstFailure = element('div', { class: 'failed-claim', 'data-verdict': 'failed', hidden: true });
   let drawn = '';
   return {
     element: root,
+    firstFailure,
     show(claims, final) {
       root.hidden = claims.length === 0;
       // Replacing an unchanged list would lose the focus.
@@ -25,8 +29,22 @@ export function createClaims(post: (message: FromPanel) => void): Claims {
       if (next === drawn) return;
       drawn = next;
       list.replaceChildren(...claims.map((claim) => claimItem(claim, final, post)));
+      const failed = claims.find(({ passed }) => passed === false);
+      firstFailure.hidden = !failed;
+      firstFailure.replaceChildren(...(failed ? failureSummary(failed, post) : []));
     },
   };
+}
+
+function failureSummary(claim: ClaimResult, post: (message: FromPanel) => void): readonly HTMLElement[] {
+  const { comment, detail } = claim;
+  const condition = conditionOf(claim, post);
+  const statement = comment ? prose(comment) : [condition];
+  return [
+    element('p', { class: 'statement' }, element('strong', {}, '✗ Failed claim: '), ...statement),
+    element('p', {}, comment ? condition : ''),
+    element('p', { class: 'detail' }, ...measured(claim), ...prose(detail)),
+  ];
 }
 
 const VERDICTS = {
@@ -39,12 +57,12 @@ const VERDICTS = {
 function claimItem(claim: ClaimResult, final: boolean, post: (message: FromPanel) => void): HTMLElement {
   const verdict = verdictOf(claim, final);
   const { mark, word } = VERDICTS[verdict];
-  const text = element('code', {}, claim.text);
+  const comment = claim.comment ? element('p', {}, ...prose(claim.comment)) : '';
   return element(
     'li',
     { class: 'claim', 'data-verdict': verdict },
     element('span', { class: 'mark', 'aria-hidden': 'true' }, mark),
-    element('span', { class: 'claim-text' }, claim.line > 0 ? linkToLine(text, claim.line, post) : text),
+    element('div', { class: 'claim-text' }, comment, conditionOf(claim, post)),
     element('span', { class: 'verdict' }, word),
     element('p', { class: 'detail' }, ...measured(claim), ...prose(claim.detail)),
   );
@@ -65,8 +83,11 @@ function measured(claim: ClaimResult): (Node | string)[] {
   return ['measured ', figure, claim.detail === '' ? '' : ' · '];
 }
 
-function linkToLine(text: HTMLElement, line: number, post: (message: FromPanel) => void): HTMLElement {
-  const button = element('button', { type: 'button', class: 'link', title: `Show line ${line} of the source` }, text);
+/** It leads to its line, if that is known. */
+function conditionOf({ text, line }: ClaimResult, post: (message: FromPanel) => void): HTMLElement {
+  const code = element('code', {}, text);
+  if (line === 0) return code;
+  const button = element('button', { type: 'button', class: 'link', title: `Show line ${line} of the source` }, code);
   button.addEventListener('click', () => post({ type: 'reveal', line }));
   return button;
 }

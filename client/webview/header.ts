@@ -15,9 +15,14 @@ export interface Header {
   show(view: ResultsView, headline: Headline | null): void;
 }
 
+interface AroundAnswer {
+  readonly failedClaim: HTMLElement;
+  readonly reason: HTMLElement;
+}
+
 export function createHeader(
   post: (message: FromPanel) => void,
-  reason: HTMLElement,
+  { failedClaim, reason }: AroundAnswer,
   isLive: boolean,
   onLive: (isOn: boolean) => void,
 ): Header {
@@ -63,6 +68,7 @@ export function createHeader(
       {},
       element('div', { class: 'titles' }, title, element('p', { class: 'subtitle' }, experiment, ' in ', file)),
       element('div', { class: 'actions' }, live, save, button),
+      failedClaim,
       answer,
       reason,
       element('div', { class: 'status' }, badge, earlier, changed, failed, repeat, sentence),
@@ -90,8 +96,8 @@ export function createHeader(
       document.body.classList.toggle('is-old', view.changed === true);
       changed.textContent = `out of date: ${whatHasChanged(view)} changed since the run`;
       const nFailed = view.report?.expectations.filter(({ passed }) => passed === false).length ?? 0;
-      failed.hidden = nFailed === 0;
-      failed.textContent = nFailed === 1 ? 'why did the claim fail?' : `why did ${nFailed} claims fail?`;
+      failed.hidden = nFailed < 2;
+      failed.textContent = `show ${nFailed} failed claims`;
       repeat.hidden = !offersRepeat(view);
       save.hidden = !view.report || (view.report.rows.length === 0 && !view.report.unfinished);
       live.hidden = view.from !== undefined;

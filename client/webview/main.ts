@@ -48,7 +48,8 @@ let nRedrawn = 0;
 const underAnswer = element('div', { hidden: true });
 const point = createPointView(post, underAnswer);
 const reason = createReasonLine(point.explain);
-const header = createHeader(post, reason.element, isLive, (isOn) => {
+const claims = createClaims(post);
+const header = createHeader(post, { failedClaim: claims.firstFailure, reason: reason.element }, isLive, (isOn) => {
   isLive = isOn;
   post({ type: 'setLive', isOn });
   save();
@@ -67,7 +68,6 @@ const charts = createCharts({
     }),
   onOpenPoint: point.open,
 });
-const claims = createClaims(post);
 const debugOf = (axes: PointFailure['axes']) =>
   current?.view.canDebug ? () => post({ type: 'debugPoint', axes }) : undefined;
 const failures = createFailures((place) => post({ type: 'openPlugin', ...place }), debugOf);

@@ -1,8 +1,8 @@
 /** The comments of a declaration, which its plan does not have, handed out in the order of the text. */
 import type { AstNode } from 'langium';
-import { commentedStart } from '../../language/editor/commented-start.ts';
 import type * as ast from '../../language/generated/ast.ts';
 import { docOf } from '../../language/semantics/names/doc-comment.ts';
+import { commentedStart } from '../../language/syntax/commented-start.ts';
 import { comment, docstring, indented } from './python-text.ts';
 
 export interface Comments {

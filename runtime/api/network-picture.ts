@@ -5,6 +5,7 @@
 
 import type { KindValue } from './expr.ts';
 import type { Grid, Groups } from './network.ts';
+import type { ShownUnit } from './report.ts';
 import type { BusiestLink } from './training.ts';
 
 export interface NetworkPicture {
@@ -27,6 +28,8 @@ export interface NetworkPicture {
   /** Per cable, an index into `speeds`. */
   readonly speedOf: readonly number[];
   readonly speeds: readonly CableSpeed[];
+  /** The unit in which the file writes the bandwidths, unless that is the usual one. */
+  readonly shownAs?: ShownUnit;
   /** Per cable, if links have classes. */
   readonly classes?: readonly string[];
   readonly traffic?: Traffic;
@@ -46,6 +49,8 @@ export interface RecordedNetwork
   extends Pick<NetworkPicture, 'nRanks' | 'nSwitches' | 'grid' | 'groups' | 'order' | 'ends'> {
   /** Absent if the switches only have numbers. */
   readonly switchNames?: readonly string[];
+  /** The ranks on which no job is placed; absent if there are none. */
+  readonly idleRanks?: readonly number[];
   /** Per cable; empty for links without a class. */
   readonly classes: readonly string[];
   /** Per cable, if some are one-way: 1 from its first end to the second, -1 in reverse, 0 for both directions. */
@@ -57,7 +62,7 @@ export interface RecordedNetwork
 
 /** One network of a chart. */
 export interface NetworkPlot
-  extends Pick<RecordedNetwork, 'nRanks' | 'ends' | 'classes' | 'directions' | 'switchNames'> {
+  extends Pick<RecordedNetwork, 'nRanks' | 'ends' | 'classes' | 'directions' | 'switchNames' | 'idleRanks'> {
   readonly title: string;
   /** Per vertex. Neighbors are about one unit apart, and y points down. */
   readonly points: readonly (readonly [number, number])[];
@@ -183,6 +188,8 @@ export interface PlayedMistake {
   /** The step that causes it, from 0, and a wrong chunk, if they are known. */
   readonly step?: number;
   readonly chunk?: number;
+  /** The index of the faulty transfer within that step. */
+  readonly transfer?: number;
 }
 
 /**

@@ -5,7 +5,7 @@
 
 import type { Expr } from '../api/expr.ts';
 import { isOperation } from '../api/operations.ts';
-import type { Claim, Column, Experiment, Place } from '../api/plan.ts';
+import type { Claim, ClaimPlace, Column, Experiment } from '../api/plan.ts';
 import type { ClaimResult } from '../api/report.ts';
 import type { AxisValue } from '../api/run.ts';
 import type { Missing, PointScope } from '../base/expr/point-scope.ts';
@@ -29,12 +29,16 @@ import { describeDifference } from './statistics/seed-noise.ts';
 import { describeTuning } from './statistics/tuned-sides.ts';
 
 /** `place` is the position of the claim in the source. */
-export function judge(written: Claim, results: Results, experiment: Experiment, place?: Place): ClaimResult {
+export function judge(written: Claim, results: Results, experiment: Experiment, place?: ClaimPlace): ClaimResult {
   const { columns } = experiment;
   const claim = resolvedClaim(written, results);
   const points: number[] = [];
   const free = freeAxes(claim.condition, results.grid, columns);
-  const stated = { text: claim.text, line: place ? place.startLine + 1 : 0 };
+  const stated = {
+    text: claim.text,
+    line: place ? place.startLine + 1 : 0,
+    ...(place?.comment && { comment: place.comment }),
+  };
   let worst: Verdict | undefined;
   let nPoints = 0;
   let nWithinNoise = 0;

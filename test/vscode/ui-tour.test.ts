@@ -96,8 +96,7 @@ describe('tasks of new users', () => {
     await person.type('9');
     await page.locator('.statusbar-item', { hasText: 'compare: 0/1 claims hold' }).waitFor();
     await page.locator('.glyph-margin-widgets .codicon-testing-failed-icon').first().waitFor();
-    await panel.getByRole('button', { name: 'why did the claim fail?' }).press('Enter');
-    await panel.locator('.claim', { hasText: /measured .* GB\/s · at size = / }).waitFor();
+    await panel.locator('header .failed-claim', { hasText: /measured .* GB\/s · at size = / }).waitFor();
   });
 
   it('compares two runs', async () => {

@@ -8,6 +8,7 @@ import { drawnAxes } from '../../../runtime/charts/drawing/drawn-axes.ts';
 import { isDrawn, segmentsOf } from '../../../runtime/charts/drawing/log-scale.ts';
 import { DOT_RADIUS, hasPackedBars, radiusOfSize, WIDER } from '../../../runtime/charts/drawing/marks.ts';
 import { inkOfBar, isStrokes, type SeriesStyle } from '../../../runtime/charts/drawing/series-style.ts';
+import { startsAtZero } from '../../../runtime/charts/drawing/starts-at-zero.ts';
 import type { Theme } from '../theme.ts';
 import { barFill } from './bar-pattern.ts';
 import { categoryScale, including, numericScale, PADDING, rangeOf, zoomOf } from './chart-scales.ts';
@@ -78,7 +79,7 @@ function scalesOf(model: SeriesChartModel, theme: Theme) {
           ...zoomOf(model.x, x),
         },
     y: {
-      ...numericScale(model.y, y, theme, 'height', fromZero, zero.y),
+      ...numericScale(model.y, y, theme, 'height', startsAtZero(model), zero.y),
       ...(fromZero ? including(ys, y) : rangeOf(ys, y, model.y.scale, margin)),
       ...(zero.y && { min: zero.y.at / y.factor }),
       ...zoomOf(model.y, y),

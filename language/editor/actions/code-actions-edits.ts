@@ -6,7 +6,7 @@ import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { TriedFix } from '../../fixes/working-fixes.ts';
 import { sourceText } from '../../semantics/context.ts';
 import { spanOf } from '../../semantics/span.ts';
-import { commentedStart } from '../commented-start.ts';
+import { commentedStart } from '../../syntax/commented-start.ts';
 
 export interface QuickFix extends TriedFix {
   readonly title: string;

@@ -6,7 +6,7 @@ import { argumentFor, headsOf, type WrittenHead } from '../../../runtime/bodies/
 import * as ast from '../../generated/ast.ts';
 import { paramOfArgument } from '../../semantics/expectation.ts';
 import { resolveName } from '../../semantics/names/resolve.ts';
-import { commentedStart } from '../commented-start.ts';
+import { commentedStart } from '../../syntax/commented-start.ts';
 import { spotAtCursor } from '../node-at.ts';
 import { freeName } from './free-name.ts';
 

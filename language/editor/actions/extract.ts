@@ -13,8 +13,8 @@ import { expectationAt, isOperation } from '../../semantics/expectation.ts';
 import { isCallee, resolveName } from '../../semantics/names/resolve.ts';
 import { spanOf } from '../../semantics/span.ts';
 import { canonicalText } from '../../semantics/values/canonical-text.ts';
+import { commentedStart } from '../../syntax/commented-start.ts';
 import { isWrittenExpression } from '../../syntax/lowering.ts';
-import { commentedStart } from '../commented-start.ts';
 import { insertAbove, insertLineAbove, type QuickFix, replaceNode } from './code-actions-edits.ts';
 import { freeName, USUAL_NAMES } from './free-name.ts';
 

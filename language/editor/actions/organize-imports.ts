@@ -6,7 +6,7 @@ import { AstUtils, CstUtils, type LangiumDocument } from 'langium';
 import { Range, TextEdit } from 'vscode-languageserver';
 import * as ast from '../../generated/ast.ts';
 import { exportsOf } from '../../semantics/names/visible-declarations.ts';
-import { commentedStart } from '../commented-start.ts';
+import { commentedStart } from '../../syntax/commented-start.ts';
 import { eolOf } from './code-actions-edits.ts';
 
 interface ImportedName {

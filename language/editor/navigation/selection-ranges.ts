@@ -5,7 +5,7 @@
 import { type AstNode, type CstNode, CstUtils, isCompositeCstNode, type LangiumDocument } from 'langium';
 import type { Position, SelectionRange } from 'vscode-languageserver';
 import { type Span, spanOf } from '../../semantics/span.ts';
-import { commentedStart } from '../commented-start.ts';
+import { commentedStart } from '../../syntax/commented-start.ts';
 
 export function selectionRanges(document: LangiumDocument, positions: readonly Position[]): SelectionRange[] {
   return positions.map((position) => selectionRange(document, position));

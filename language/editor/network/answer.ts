@@ -13,8 +13,9 @@ import type {
   ScheduleAnswer,
 } from '../../../runtime/api/network-picture.ts';
 import type { Catalogs } from '../../catalogs.ts';
+import { writtenBandwidthUnit } from '../../semantics/lines/written-unit.ts';
 import { mistakeAt } from './mistake-at.ts';
-import { experimentAt, networksAt, ownNetworksAt, type Shown } from './network-at.ts';
+import { declarationAt, experimentAt, networksAt, ownNetworksAt, type Shown } from './network-at.ts';
 import { pictureOf } from './picture.ts';
 import { playedSchedule } from './played-schedule.ts';
 import { trafficOf } from './traffic.ts';
@@ -38,16 +39,24 @@ export async function answerNetwork(
   const mistake =
     document && catalog && mistakeAt(document, question.position, ownNetworksAt(document, question.position, catalog));
   if (mistake) return { variants, variant: shown?.title ?? '', mistake };
-  if (!catalog || !shown) return { variants, variant: '', reason: 'This file has no network yet.' };
+  if (!document || !catalog || !shown) return { variants, variant: '', reason: 'This file has no network yet.' };
   const drawn = pictureOf(shown.topology, catalog);
   const answer = {
     ...{ variants, variant: shown.title },
     ...(experiment !== undefined && { experiment }),
     ...(point !== undefined && { point }),
   };
-  if (!drawn.picture || drawn.reason) return { ...answer, ...drawn };
-  const traffic = await trafficOf(shown, catalog, token);
-  return { ...answer, picture: { ...drawn.picture, ...(traffic && { traffic }) } };
+  if (!drawn.picture) return { ...answer, ...drawn };
+  const declaration = declarationAt(document, question.position);
+  // An algorithm has no bandwidths, so the whole file decides.
+  const shownAs =
+    (declaration && writtenBandwidthUnit(declaration)) ?? writtenBandwidthUnit(document.parseResult.value);
+  const traffic = !drawn.reason && (await trafficOf(shown, catalog, token));
+  return {
+    ...answer,
+    ...drawn,
+    picture: { ...drawn.picture, ...(shownAs && { shownAs }), ...(traffic && { traffic }) },
+  };
 }
 
 export const SCHEDULE_REQUEST = 'syncline/schedule';

@@ -38,8 +38,9 @@ export async function playedSchedule(
   };
 }
 
-const mistakeOf = ({ message, step, chunk }: PlayedMistake): PlayedMistake => ({
+const mistakeOf = ({ message, step, chunk, transfer }: PlayedMistake): PlayedMistake => ({
   message,
   ...(step !== undefined && { step }),
   ...(chunk !== undefined && { chunk }),
+  ...(transfer !== undefined && { transfer }),
 });

@@ -1,5 +1,5 @@
-/** Finds the unit in which a `vary` or `search` line writes the values of an axis, so that results show them in it. */
-import type { AstNode } from 'langium';
+/** Finds the unit in which a file writes the values of an axis or its bandwidths, so that they are shown in it. */
+import { type AstNode, AstUtils } from 'langium';
 import type { ShownUnit } from '../../../runtime/api/report.ts';
 import { baseUnitOf } from '../../../runtime/base/units/dimension.ts';
 import { shownLike } from '../../../runtime/base/units/format.ts';
@@ -11,8 +11,25 @@ import { nodesIn } from '../../syntax/walk-tree.ts';
 export function writtenUnit({ values, axes }: ast.Vary, index: number, unit: string): ShownUnit | undefined {
   if (!values?.start) return undefined;
   const cells = axes.length > 1 && ast.isList(values.start) ? values.start.items.map(cellAt(index)) : [values];
-  const units = cells
-    .flatMap((cell) => quantitiesIn(cell, new Set()))
+  return sharedUnit(
+    cells.flatMap((cell) => quantitiesIn(cell, ast.isLetDeclaration, new Set())),
+    unit,
+  );
+}
+
+/** The same for the bandwidths in a node, and in the constants and topologies that it names. */
+export function writtenBandwidthUnit(node: AstNode): ShownUnit | undefined {
+  const isFollowed = (named: AstNode): boolean => ast.isLetDeclaration(named) || ast.isKindDeclaration(named);
+  const quantities = quantitiesIn(node, isFollowed, new Set());
+  // The limit of a claim is no bandwidth of a cable.
+  return sharedUnit(
+    quantities.filter((one) => !AstUtils.hasContainerOfType(one, ast.isExpect)),
+    'B/s',
+  );
+}
+
+function sharedUnit(quantities: readonly ast.Quantity[], unit: string): ShownUnit | undefined {
+  const units = quantities
     .flatMap(({ text }) => parseQuantity(text)?.unit ?? [])
     .filter(({ dimension }) => baseUnitOf(dimension) === unit);
   // Minutes and hours are shown beside seconds.
@@ -25,13 +42,17 @@ const cellAt =
   (row: ast.Expression): AstNode =>
     (ast.isGroup(row) && row.items[index]) || row;
 
-/** Also those of the constants that the node names. */
-function quantitiesIn(node: AstNode, seen: Set<AstNode>): readonly ast.Quantity[] {
+/** Includes the quantities of the declarations that the node names, if `isFollowed` accepts them. */
+function quantitiesIn(
+  node: AstNode,
+  isFollowed: (named: AstNode) => boolean,
+  seen: Set<AstNode>,
+): readonly ast.Quantity[] {
   if (seen.has(node)) return [];
   seen.add(node);
   return nodesIn(node).flatMap((inner) => {
     if (ast.isQuantity(inner)) return [inner];
     const named = ast.isNameReference(inner) ? inner.target?.ref : undefined;
-    return ast.isLetDeclaration(named) ? quantitiesIn(named, seen) : [];
+    return named && isFollowed(named) ? quantitiesIn(named, isFollowed, seen) : [];
   });
 }

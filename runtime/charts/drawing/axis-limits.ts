@@ -1,8 +1,8 @@
 /** Turns the limits of the axes into the ranges that a plot draws. An end without a limit follows the visible points. */
 import type { ChartModelAxis, SeriesChartModel } from '../../api/report.ts';
 import { compareWithinRounding } from '../../base/numbers/rounding.ts';
-import { FORMS } from './chart-forms.ts';
 import { drawnAxes } from './drawn-axes.ts';
+import { startsAtZero } from './starts-at-zero.ts';
 
 /** Fraction of a range that is added at an end without a limit, so that markers there stay whole. */
 const MARGIN = 0.03;
@@ -27,7 +27,7 @@ export function withinLimits(model: SeriesChartModel): SeriesChartModel {
     !x.range || (positionOf(Number(at)) >= x.range[0] && positionOf(Number(at)) <= x.range[1]);
   const series = model.series.map((one) => ({ ...one, points: one.points.filter((point) => isVisible(point.x)) }));
   const { ys } = drawnAxes({ ...model, series });
-  return { ...model, x, y: ranged(model.y, FORMS[model.kind].fromZero ? [0, ...ys] : ys, MARGIN) };
+  return { ...model, x, y: ranged(model.y, startsAtZero(model) ? [0, ...ys] : ys, MARGIN) };
 }
 
 function ranged(axis: ChartModelAxis, values: readonly number[], margin = 0): ChartModelAxis {

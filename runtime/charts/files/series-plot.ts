@@ -6,6 +6,7 @@ import { drawnAxes } from '../drawing/drawn-axes.ts';
 import { barsBeside } from '../drawing/marks.ts';
 import type { Plot } from '../drawing/plot.ts';
 import type { Rectangle } from '../drawing/shape.ts';
+import { startsAtZero } from '../drawing/starts-at-zero.ts';
 import { powerOfTen } from '../drawing/text-spans.ts';
 import type { Ticks } from './axes.ts';
 import { LINE } from './figure-size.ts';
@@ -28,13 +29,14 @@ export interface SeriesPlot {
 export function seriesPlot(model: SeriesChartModel, size: Pick<Rectangle, 'width' | 'height'>): SeriesPlot {
   const { groups, labelOf, positionOf, heightOf, zero, xs, ys } = drawnAxes(model);
   const { fromZero, isGrouped, room: margin = 0 } = FORMS[model.kind];
+  const isFitted = fromZero && !startsAtZero(model);
   const room = model.contours ? 0 : margin;
   const x = groups
     ? chartScale({ ...model.x, unit: '', scale: 'linear' }, [0, groups.length])
     : chartScale(model.x, model.x.range ?? xs, { zero: zero.x, ...(!model.x.range && { room }) });
   const y = chartScale(model.y, model.y.range ?? ys, {
     zero: zero.y,
-    ...(!model.y.range && { fromZero, room: isGrouped ? 0.04 : room }),
+    ...(!model.y.range && { fromZero: fromZero && !isFitted, room: isGrouped || isFitted ? 0.04 : room }),
   });
   // The marks of a zoomed chart go beyond the plot, and are cut afterwards.
   const inside = (share: number): number => (model.y.range ? share : Math.min(1, Math.max(0, share)));

@@ -10,6 +10,7 @@ import { distinctDigits } from '../../base/units/distinct-digits.ts';
 import { allCells, type ColouredCells, colourScale } from '../drawing/colour-scale.ts';
 import { drawnAxes } from '../drawing/drawn-axes.ts';
 import { isDrawn, isOmitted, zeroEdge } from '../drawing/log-scale.ts';
+import { startsAtZero } from '../drawing/starts-at-zero.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
 import type { Specification } from './vega-lite.ts';
 
@@ -73,7 +74,8 @@ export interface PositionEncoding {
 
 export function positionEncoding(chart: SeriesChartModel): PositionEncoding {
   const { groups, positionOf, heightOf, xs, ys, zero } = drawnAxes(chart);
-  const [bottom, top] = chart.y.range ?? extent(chart.y.scale === 'log' ? ys : [0, ...ys]);
+  const isFitted = chart.kind === 'line' && !startsAtZero(chart);
+  const [bottom, top] = chart.y.range ?? extent(chart.y.scale === 'log' || isFitted ? ys : [0, ...ys]);
   const drawn = (point: ChartPoint, field: Field): ChartPoint[Field] | null => {
     const value = point[field];
     if (typeof value !== 'number' || (field === 'x' && groups)) return value;
@@ -91,7 +93,8 @@ export function positionEncoding(chart: SeriesChartModel): PositionEncoding {
   return {
     channel(field) {
       const name = moved.includes(field) ? DRAWN[field] : field;
-      return field === 'x' ? quantity(name, chart.x, xs, zero.x) : quantity(name, chart.y, ys, zero.y);
+      if (field === 'x') return quantity(name, chart.x, xs, zero.x);
+      return { ...(isFitted && { scale: { zero: false } }), ...quantity(name, chart.y, ys, zero.y) };
     },
     fieldsOf: (point) => Object.fromEntries(moved.map((field) => [DRAWN[field], drawn(point, field)])),
     tooltip: moved.length === 0 || TRUE_VALUES,

@@ -14,7 +14,7 @@ export function networkPlot(
   network: RecordedNetwork & { readonly title: string },
   values?: readonly number[],
 ): NetworkPlot {
-  const { title, nRanks, nSwitches, ends, classes, directions, switchNames, grid, groups, order } = network;
+  const { title, nRanks, nSwitches, ends, classes, directions, switchNames, idleRanks, grid, groups, order } = network;
   const key = JSON.stringify([nRanks, nSwitches, ends, grid, groups, order]);
   const points = layouts.get(key, () => settledLayout(network).map(([x, y]) => [rounded(x), rounded(y)]));
   return {
@@ -24,6 +24,7 @@ export function networkPlot(
     classes,
     ...(directions && { directions }),
     ...(switchNames && { switchNames }),
+    ...(idleRanks && { idleRanks }),
     points,
     ...(values && { values }),
   };

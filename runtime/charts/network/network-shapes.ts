@@ -56,6 +56,7 @@ export function networkShapes(
   if (plots.length === 0) return { width, height: 0, shapes: [] };
   const { strokeOf, entries } = cableStyle(model, texts, fullScale);
   const vertices = [legendEntry('rank', rankMarker([10, 0], 4), texts)];
+  if (plots.some(({ idleRanks }) => idleRanks)) vertices.push(legendEntry('idle rank', idleMarker([10, 0], 4), texts));
   if (plots.some(({ points, nRanks }) => points.length > nRanks))
     vertices.push(legendEntry('switch', switchMarker([10, 0], 4), texts));
   const legend = inRows([...vertices, ...entries], width);
@@ -135,9 +136,12 @@ function plotShapes(
     paths.set(key, path);
   }
   const radius = Math.min(6, Math.max(0.14 * scale, Math.min(2.5, 0.35 * scale)));
+  const idle = new Set(plot.idleRanks);
   return [
     ...[...paths.values()].sort((a, b) => a.stroke.width - b.stroke.width),
-    ...points.map((at, vertex) => (vertex < plot.nRanks ? rankMarker : switchMarker)(at, radius)),
+    ...points.map((at, vertex) =>
+      (idle.has(vertex) ? idleMarker : vertex < plot.nRanks ? rankMarker : switchMarker)(at, radius),
+    ),
   ];
 }
 
@@ -153,6 +157,14 @@ function cableMark({ plot: { ends }, vertices }: MarkedCable, { cables }: Fitted
 }
 
 const rankMarker = (at: Point, radius: number): Shape => ({ marker: 'circle', at, radius, fill: { ink: 'text' } });
+
+const idleMarker = (at: Point, radius: number): Shape => ({
+  marker: 'circle',
+  at,
+  radius,
+  fill: { ink: 'background' },
+  stroke: { ink: 'faint', width: Math.min(1, radius / 3) },
+});
 
 const switchMarker = (at: Point, radius: number): Shape => ({
   marker: 'rect',

@@ -33,7 +33,12 @@ export function networksView({ plots, value }: NetworksModel): Record<string, un
         })),
       ),
     );
-    const vertices = points.map(([x, y], vertex) => ({ x, y, vertex: vertex < plot.nRanks ? 'rank' : 'switch' }));
+    const idle = new Set(plot.idleRanks);
+    const vertices = points.map(([x, y], vertex) => ({
+      x,
+      y,
+      vertex: idle.has(vertex) ? 'idle rank' : vertex < plot.nRanks ? 'rank' : 'switch',
+    }));
     return {
       title: unicodeText(plot.title),
       width: SIZE,

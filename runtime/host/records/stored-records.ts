@@ -1,5 +1,5 @@
 /** Prepares the records of a run for storage, in the same way for the command line and the editor. */
-import type { BodyPlaces, ExperimentPlan, Place } from '../../api/plan.ts';
+import type { BodyPlaces, ClaimPlace, ExperimentPlan } from '../../api/plan.ts';
 import type { Origin, RunRecord, ShardInfo } from '../../api/run.ts';
 import { withRelativeAddresses, withRelativePaths } from '../../base/files/relative-paths.ts';
 import { withLineOfFault } from '../../report/body-faults.ts';
@@ -8,7 +8,7 @@ export interface RunSource {
   /** Without it, the header stays as the runner wrote it. */
   readonly origin: Origin | undefined;
   readonly plan: ExperimentPlan;
-  readonly claimPlaces: readonly Place[];
+  readonly claimPlaces: readonly ClaimPlace[];
   /** For the lines of failures in bodies. */
   readonly bodies: readonly BodyPlaces[] | undefined;
   /** The URL of the file that is run, then its other spellings. Results name files by their paths from its folder. */

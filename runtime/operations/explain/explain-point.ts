@@ -18,6 +18,7 @@ import { networkPlot } from '../../charts/network/network-plot.ts';
 import { vertexNames } from '../../networks/routing/fabric-of.ts';
 import type { Winner } from '../collective/prepare-collective.ts';
 import { createAllReduceRunner } from '../collective/run-all-reduce.ts';
+import { withIdleRanks } from '../network/idle-ranks.ts';
 import { MAX_RECORDED_LINKS, recordedNetwork } from '../network/recorded-network.ts';
 import type { Prepared } from '../prepare.ts';
 import { describeCable } from './cables.ts';
@@ -78,7 +79,10 @@ export function explainPoint(
     cables,
   };
   const drawn = isDrawn && drawnNetwork(baseline.value, time);
-  return { ok: true, value: { kind: 'explanation', explanation, ...(drawn && { network: drawn }) } };
+  return {
+    ok: true,
+    value: { kind: 'explanation', explanation, ...(drawn && { network: withIdleRanks(drawn, spec, catalog) }) },
+  };
 }
 
 function runBaseline(catalog: Catalog, spec: AllReduceSpec): Prepared<Baseline> {

@@ -20,6 +20,7 @@ import type { PointResult } from '../point-result.ts';
 import { type Prepared, prepareKind } from '../prepare.ts';
 import { runStep } from '../step/run-step.ts';
 import { hardwareOf } from './hardware-metrics.ts';
+import { withIdleRanks } from './idle-ranks.ts';
 import { createTrafficCounter, type LinkTraffic, NOT_COUNTED } from './link-traffic.ts';
 import { MAX_RECORDED_LINKS, recordedNetwork } from './recorded-network.ts';
 
@@ -80,11 +81,15 @@ export function createNetworkResults(
         descriptor.shape(values).nLinks > MAX_RECORDED_LINKS
           ? { notes: [NOT_DRAWN] }
           : {
-              network: recordedNetwork(
-                sent?.network ?? descriptor.build(values),
-                sent?.bytes,
-                (isOperation('train', spec) ? result.metrics.elapsedTime : result.metrics.time) ?? 0,
-                cables,
+              network: withIdleRanks(
+                recordedNetwork(
+                  sent?.network ?? descriptor.build(values),
+                  sent?.bytes,
+                  (isOperation('train', spec) ? result.metrics.elapsedTime : result.metrics.time) ?? 0,
+                  cables,
+                ),
+                spec,
+                catalog,
               ),
             },
       );

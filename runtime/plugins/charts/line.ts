@@ -94,7 +94,7 @@ speedup, is computed from their means. If one of the runs failed or has no value
       kind: 'line',
       title: data.title,
       x: chartAxis(x, xScale),
-      y: chartAxis(y, yScale),
+      y: { ...chartAxis(y, yScale), ...(wantedY === 'auto' && yScale === 'linear' && { isAutomatic: true }) },
       series: [...lines, ...besides(data, scales)],
       ...(verticals.length > 0 && { verticals }),
     };

@@ -3,7 +3,7 @@
  * point, and charts show the best points, unless they read a searched axis or have `trials: all`.
  */
 
-import type { Chart, Experiment, Place as TextPlace } from '../../api/plan.ts';
+import type { Chart, ClaimPlace, Experiment } from '../../api/plan.ts';
 import type { ExperimentReport, SearchResult } from '../../api/report.ts';
 import type { HeaderRecord, RunRecord } from '../../api/run.ts';
 import { createGrid } from '../../base/expr/grid.ts';
@@ -110,7 +110,7 @@ export function showsAllTrials({ kind, args }: Chart, { axes, columns }: Experim
 export function createSearchReport(
   experiment: Experiment,
   records: readonly RunRecord[],
-  claimPlaces: readonly TextPlace[],
+  claimPlaces: readonly ClaimPlace[],
   plainReport: (experiment: Experiment, records: readonly RunRecord[]) => ExperimentReport,
 ): ExperimentReport {
   const views = viewsOf(experiment, records);

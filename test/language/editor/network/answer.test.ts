@@ -49,6 +49,12 @@ describe('the network at the cursor', () => {
     assert.equal(picture.traffic, undefined);
   });
 
+  it('has the unit of its bandwidths, also through declarations', async () => {
+    const text = FILE.replace('16 GB/s', '100 Gbps');
+    assert.equal((await ask('allreduce size', undefined, text)).picture?.shownAs, 'bps');
+    assert.equal((await ask('allreduce 1 MiB', undefined, text)).picture?.shownAs, undefined);
+  });
+
   it('is drawn before its ranks are connected, with the reason why it cannot run', async () => {
     const racks = (k: string) => `topology racks(k: count${k}) {
       node gpu[4 * k]

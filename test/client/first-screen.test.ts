@@ -1,0 +1,88 @@
+/** What the first screen of the results says: the answer of a test, the points to explain, their reason, and the axis. */
+import assert from 'node:assert/strict';
+import { reasonText } from '../../client/webview/answer/reason-text.ts';
+import type { ExperimentReport, SeriesChartModel } from '../../runtime/api/report.ts';
+import { startsAtZero } from '../../runtime/charts/drawing/starts-at-zero.ts';
+import { pointsToExplain } from '../../runtime/report/points-to-explain.ts';
+import { reportOf } from '../runtime/report/report-of.ts';
+
+const training = (method: string): string => `train quadratic([1]) with ${method} for 10 steps`;
+const reasonOf = (report: ExperimentReport): string => reasonText(report, pointsToExplain(report)) ?? '';
+
+describe('the points to explain', () => {
+  for (const lines of [['vary lr = [0.01, 0.1, 0.5]'], ['search lr = [0.01, 0.1, 0.5]', 'minimize loss']]) {
+    it(`are the best settings of the two best methods, with ${lines[0]}`, async () => {
+      const method = '(if isPlain then sgd(lr) else momentum(lr, 0.9))';
+      const report = await reportOf(training(method), 'vary isPlain = [false, true]', ...lines);
+      const sorted = report.rows.toSorted((a, b) => Number(a.loss) - Number(b.loss));
+      assert.deepEqual(pointsToExplain(report), [
+        sorted[0],
+        sorted.find(({ isPlain }) => isPlain !== sorted[0].isPlain),
+      ]);
+    });
+  }
+
+  it('are none for a plan', async () => {
+    const report = await reportOf('pretrain llama3_8b with parallel(tensor: 8, batch: 8) on h100(1) for 1e11 tokens');
+    assert.deepEqual(pointsToExplain(report), []);
+  });
+});
+
+describe('the reason under the answer', () => {
+  const race = (size: string, algorithms: string): Promise<ExperimentReport> =>
+    reportOf(
+      `allreduce ${size} on switched(8, bandwidth: 1 GB/s, latency: 5 us) using alg`,
+      `vary alg = [${algorithms}]`,
+    );
+
+  it('is the load of a link for large messages, and the steps for small ones', async () => {
+    // 2 (n - 1) / n and log2(n) times the message.
+    assert.match(reasonOf(await race('8 MB', 'recursiveDoubling, ring')), /14 ms with `ring` and 24 ms with/);
+    assert.match(reasonOf(await race('1 kB', 'ring, halvingDoubling')), /3 with `halvingDoubling` and 7 with `ring`/);
+  });
+
+  it('says that a loss is still falling only if it is', async () => {
+    assert.match(reasonOf(await reportOf(training('sgd(0.001)'))), /50 % of its decrease comes after step 5\./);
+    for (const lr of [0.5, 2.1]) assert.equal(reasonOf(await reportOf(training(`sgd(${lr})`))), '');
+  });
+});
+
+describe('test cases', () => {
+  const pair = [training('method'), 'vary (name, method) = [("a", sgd(0.1)), ("b", adam(0.1))]'];
+
+  it('are not ranked', async () => {
+    const cases = await reportOf(
+      'train quadratic([c]) with sgd(lr) for n steps',
+      'vary (name, c, lr, n) = [("a", 1, 0.1, 5), ("b", 2, 0.2, 10)]',
+      'expect loss > 0 where name == "a"',
+    );
+    const equal = await reportOf(...pair, 'expect loss == loss[name: "b"] within 1e-8% where name == "a"');
+    assert.equal(cases.answer?.text, '1 of 1 claim holds in 2 test cases.');
+    assert.equal(equal.answer?.text, '0 of 1 claim holds in 2 test cases.');
+    assert.deepEqual([cases.comparison, equal.comparison], [undefined, undefined]);
+  });
+
+  it('do not include labelled methods with a claim about one of them', async () => {
+    assert.equal(pointsToExplain(await reportOf(...pair, 'expect loss < loss[name: "b"] where name == "a"')).length, 2);
+  });
+});
+
+describe('the first chart', () => {
+  const chartOf = async (...lines: readonly string[]): Promise<SeriesChartModel> =>
+    (await reportOf(...lines)).charts[0] as SeriesChartModel;
+
+  it('fits an automatic axis to a curve, unless the curve is flat', async () => {
+    const falling = training('sgd(0.03)');
+    assert.equal(startsAtZero(await chartOf(falling)), false);
+    assert.equal(startsAtZero(await chartOf(falling, 'chart line(x: step, y: loss, yScale: auto)')), false);
+    assert.equal(startsAtZero(await chartOf(falling, 'chart line(x: step, y: loss)')), true);
+    assert.equal(startsAtZero(await chartOf(training('sgd(0.001)'))), true);
+  });
+
+  it('marks the ranks of a network that have no job', async () => {
+    const job = (ranks: string): string =>
+      `allreduce 1 MB on placed(switched(6, bandwidth: 1 GB/s), ${ranks}) using ring`;
+    const { networks } = await chartOf(job('[4, 0]'), `beside ${job('[1, 3]')}`, 'chart network(color: load)');
+    assert.deepEqual(networks?.plots[0].idleRanks, [2, 5]);
+  });
+});

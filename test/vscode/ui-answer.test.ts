@@ -1,0 +1,76 @@
+/** From the answer to its reason and its points, in a plain page. */
+import assert from 'node:assert/strict';
+import type { Locator } from 'playwright-core';
+import { openPlainPanel, type PlainPanel } from './harness/plain-panel.ts';
+import { readPlots } from './harness/read-panel.ts';
+
+/** A panel beside the editor and the side bar, in a window of 1366 x 768. */
+const SIZE = { width: 503, height: 666 };
+
+const study = (claims = ''): string => `topology pair {
+  node pc[2]
+  link pc[0] <-> pc[1] (bandwidth: 100 Mbps)
+}
+experiment periods {
+  train softmaxRegression(iris, batch: 8) with localSgd(0.05, period: period)
+    across workers(2, computeTime: 10 ms, gradient: 10 MB) on pair using ring for 16 steps
+  vary period = [1, 2, 8]
+  chart line(x: wallClock, y: loss, series: period)
+  chart bar(x: period, y: wallClock)
+  ${claims}
+}`;
+
+const topOf = async (part: Locator): Promise<number> => (await part.first().boundingBox())!.y;
+const textOf = async (part: Locator): Promise<string> => (await part.first().innerText()).replaceAll('\u00a0', ' ');
+const coloursOf = (part: Locator): Promise<string[]> =>
+  part.locator('.swatch').evaluateAll((swatches) => swatches.map((one) => (one as HTMLCanvasElement).toDataURL()));
+
+describe('the answer in the panel', () => {
+  let host: PlainPanel;
+  const part = (selector: string): Locator => host.panel.locator(selector);
+
+  before(async () => {
+    host = await openPlainPanel(SIZE);
+    await host.run(study());
+  });
+
+  it('has its reason, and explains the winner against its rival in the colours of the legend', async () => {
+    assert.match(await textOf(part('.reason')), /^period = 1 spends 99 % of its time sending; the busiest link is pc/);
+    await part('.reason button').click();
+    await part('.explanation-text').nth(1).waitFor();
+    assert.ok((await topOf(part('.explanation-text'))) < SIZE.height - 150);
+    assert.deepEqual(await part('.curve-key .level').allInnerTexts(), ['period = 8', 'period = 2']);
+    const legend = await coloursOf(part('.charts .legend').first());
+    assert.deepEqual(await coloursOf(part('.curve-key')), [legend[2], legend[1]]);
+  });
+
+  it('is in view after a rerun, below a failed claim in the words of its comment', async () => {
+    await part('.curve-key').scrollIntoViewIfNeeded();
+    await host.run(study('expect loss > 0\n// It is <b>fast</b>.\nexpect wallClock < 1 ms'));
+    assert.equal(await host.panel.evaluate(() => scrollY), 0);
+    assert.ok(await part('.point').isHidden());
+    assert.equal(await textOf(part('.statement')), '✗ Failed claim: It is <b>fast</b>.');
+    assert.ok((await topOf(part('.statement'))) < (await topOf(part('.lead'))));
+  });
+
+  it('opens a point below the clicked chart, which stays in view', async () => {
+    const bars = part('.charts > .chart').nth(1).locator('.plot > canvas');
+    const [{ mark }] = await bars.evaluateAll(readPlots);
+    await bars.hover({ position: mark });
+    await host.panel.getByText('Click to open this run').waitFor();
+    await bars.click({ position: mark });
+    await part('.chart + .chart + .point').getByText('The busiest link is pc').waitFor();
+    assert.equal(await textOf(part('.point h2')), 'period = 1');
+    const top = await topOf(part('.point'));
+    assert.ok(top > SIZE.height / 4 && top < SIZE.height / 2, `${top}`);
+  });
+
+  it('has the automatic charts after the written ones, and enlarges them on a click', async () => {
+    const plot = part('.charts > .other-curves:last-child .plot').first();
+    const before = (await plot.boundingBox())!;
+    await plot.click();
+    assert.ok((await plot.boundingBox())!.height >= 2 * before.height);
+    await part('.is-enlarged').getByRole('button', { name: 'Enlarge the chart' }).press('Enter');
+    assert.equal((await plot.boundingBox())!.height, before.height);
+  });
+});
