@@ -16,7 +16,7 @@ export interface Frame {
    * switch are apart.
    */
   readonly progress?: number;
-  /** Per rank, whether it neither sends, forwards nor receives in this step. */
+  /** Per rank, whether it takes part in none of `transfers`. */
   readonly idle?: readonly boolean[];
   /** Per rank, the fraction of completed chunks. */
   readonly finished: readonly number[];

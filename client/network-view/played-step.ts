@@ -30,7 +30,7 @@ export function playedStep(schedule: PlayedSchedule, step: number, chosen: numbe
   const all = steps[step - 1] ?? [];
   const now = chosen === undefined ? all : all.filter(([, chunk, count]) => chosen >= chunk && chosen < chunk + count);
   const faulty = mistake?.step === step - 1 && mistake.transfer !== undefined ? all[mistake.transfer] : undefined;
-  const active = new Set(all.flatMap((transfer) => ways[transfer[3]]));
+  const active = new Set(now.flatMap((transfer) => ways[transfer[3]]));
   const idle = Array.from({ length: nRanks }, (_, rank) => !active.has(rank));
   const table = holdings && chunkTable(schedule, holdings);
   const copying = schedule.first ? 'copying' : 'broadcasting';

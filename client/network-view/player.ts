@@ -144,7 +144,7 @@ function keyEntries({ mistake }: PlayedSchedule, chunk: number | undefined): rea
     swatch(transferColour(theme, false), 'copy'),
     ...(chunk === undefined ? [] : [swatch(theme.foreground, 'route of the chunk')]),
     swatch(jobColour(theme, 0), 'active', 'rank'),
-    swatch(idleColour(theme), 'idle', 'rank'),
+    swatch(idleColour(theme), chunk === undefined ? 'idle' : 'idle for this chunk', 'rank'),
     swatch(transferColour(theme, false), 'has the result', 'rank'),
   ];
 }

@@ -117,6 +117,8 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
       const { nth, axes, replay, explains, rivalSets } = message;
       const point = [options.source, options.experiment, axes];
       const onProgress = (progress: ExplanationProgress): void => post({ type: 'pointProgress', nth, progress });
+      // Completes a step of the walkthrough.
+      if (explains) void vscode.commands.executeCommand('setContext', 'syncline.hasExplained', true);
       const asking = explains
         ? vscode.commands.executeCommand<PointDetails>(EXPLAIN_COMMAND, ...point, replaying.token, onProgress, {
             replay,

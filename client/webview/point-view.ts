@@ -2,6 +2,7 @@
 
 import type { PointDetails, Replay, TrainingCharts } from '../../runtime/api/point-details.ts';
 import type { ChartModel } from '../../runtime/api/report.ts';
+import { hasAxisValues } from '../../runtime/charts/tables/point-key.ts';
 import { hasSeeds } from '../../runtime/charts/tables/seed-means.ts';
 import { busyLinkText } from '../../runtime/report/explanation/training/time-factors.ts';
 import { BUSY } from '../../runtime/report/explanation/words.ts';
@@ -167,13 +168,16 @@ export function createPointView(post: (message: FromPanel) => void, underAnswer:
     const requested = rival;
     const onAnswer = (details?: PointDetails): void => {
       if (requested !== rival) return;
-      if (details?.kind === 'training' && !differenceOfReplay(details, rival)) rivalCurves = details;
+      // `rival` can be a row of means over seeds, or a row of the previous run.
+      const values = axesOf(rival ?? {});
+      const run = view?.report?.rows.find((row) => hasAxisValues(row, values));
+      if (details?.kind === 'training' && !differenceOfReplay(details, run)) rivalCurves = details;
       drawCurves();
       if (shouldExplain) training?.explain();
       shouldExplain = false;
     };
     rivalCurves = undefined;
-    if (rival) requests.ask({ axes: axesOf(rival) }, onAnswer);
+    if (rival) requests.ask({ axes: axesOf(rival) }, onAnswer, undefined, drawCurves);
     else onAnswer();
   }
 
@@ -209,7 +213,8 @@ export function createPointView(post: (message: FromPanel) => void, underAnswer:
     shouldReveal = true;
     isStale = false;
     root.hidden = false;
-    heading.textContent = keepUnits(pointName(charted(), row)) || 'The only point';
+    const withoutSeed = columns.filter(({ name }) => name !== 'seed');
+    heading.textContent = keepUnits(pointName(charted(), row) || placeOfRow(row, withoutSeed)) || 'The only point';
     heading.title = placeOfRow(row, columns);
     debug.hidden = !view?.canDebug;
     listSeeds();

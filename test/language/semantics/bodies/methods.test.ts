@@ -66,6 +66,14 @@ describe('the body of a method', () => {
       }
     `));
 
+  it('suggests subtracting a step that increases the loss', async () => {
+    for (const update of ['x = x + 0.1 * (gradient + gradient)', 'x += 0.1 * gradient']) {
+      const { issues } = await analyze(`optimizer m { ${update} }`);
+      const fixes = issues.find(({ code }) => code === 'method/ascent')?.fixes;
+      assert.equal(fixes?.[0].replacement, update.replace('+', '-'));
+    }
+  });
+
   it('finds an update that increases the loss', () =>
     expectIssues(`
       optimizer plain(lr: positive) { x = x + lr * gradient }
