@@ -3,6 +3,7 @@
  * the validator; `read-panel-message.ts` validates messages of the panel.
  */
 
+import type { ChangeOffer, ChangesOfPoint } from '../runtime/api/change-request.ts';
 import type { ChartChoice } from '../runtime/api/chart.ts';
 import type { ExplanationProgress, RivalSet, SourceLine } from '../runtime/api/explanation.ts';
 import type { PointDetails, Replay } from '../runtime/api/point-details.ts';
@@ -51,6 +52,12 @@ export interface ResultsView {
   readonly isLive?: boolean;
   /** Whether the experiment has bodies, and the editor a debugger. */
   readonly canDebug?: boolean;
+  /** The run to draw in pale colours, if it is not the previous run of this panel. */
+  readonly baseline?: Baseline;
+}
+
+export interface Baseline extends Pick<ResultsView, 'run'> {
+  readonly report: Pick<ExperimentReport, 'charts' | 'otherCurves'> | null;
 }
 
 /** How the user has sorted and filtered the table; absent parts are as at first. */
@@ -108,6 +115,8 @@ export type ToPanel =
   /** The analysis of a point, with the number of its request. */
   | { readonly type: 'details'; readonly nth: number; readonly details: PointDetails }
   | { readonly type: 'pointProgress'; readonly nth: number; readonly progress: ExplanationProgress }
+  /** The answer to `changes`, with an offer per change. It is empty after `reveal`. */
+  | { readonly type: 'offers'; readonly nth: number; readonly offers: readonly ChangeOffer[] }
   /** Opens a point with charts that the page has not asked for. */
   | {
       readonly type: 'openPoint';
@@ -145,7 +154,17 @@ export type FromPanel =
   | { readonly type: 'compareFile' }
   /** Show a line of the source, counted from 1. */
   | { readonly type: 'reveal'; readonly line: number }
-  /** Show a `link` statement or a setting of the run with these axis values. */
+  /**
+   * `check` asks what can be done with the listed changes of a training. The other actions concern one change. `apply`
+   * does nothing if its offer no longer has the note that the user has seen.
+   */
+  | ({
+      readonly type: 'changes';
+      readonly nth: number;
+      readonly action: 'check' | 'reveal' | 'apply';
+      readonly seenNote?: string;
+    } & ChangesOfPoint)
+  /** Show a `link` statement of the run with these axis values. */
   | ({ readonly type: 'revealLink'; readonly axes: Readonly<Record<string, AxisValue | null>> } & SourceLine)
   /** Show the line at which a plugin has failed. */
   | { readonly type: 'openPlugin'; readonly path: string; readonly line: number }
@@ -185,3 +204,5 @@ export type FromPanel =
   | { readonly type: 'charts'; readonly models: readonly ChartModel[] }
   /** A PNG in Base64; `null` if the chart does not exist. */
   | { readonly type: 'image'; readonly chart: number; readonly png: string | null };
+
+export type ChangesMessage = Extract<FromPanel, { type: 'changes' }>;

@@ -3,8 +3,10 @@
  */
 import * as vscode from 'vscode';
 
-export async function revealLine(uri: vscode.Uri, line: number): Promise<void> {
-  const range = new vscode.Range(line - 1, 0, line - 1, 0);
+export const revealLine = (uri: vscode.Uri, line: number): Promise<void> =>
+  revealRange(uri, new vscode.Range(line - 1, 0, line - 1, 0));
+
+export async function revealRange(uri: vscode.Uri, range: vscode.Range): Promise<void> {
   const open = vscode.window.visibleTextEditors.find(({ document }) => String(document.uri) === String(uri));
   await vscode.window.showTextDocument(uri, {
     selection: range,

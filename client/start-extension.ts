@@ -9,6 +9,7 @@ import { createFaultMarks } from './debug/fault-marks.ts';
 import { registerDebugger } from './debug/register-debugger.ts';
 import { createValueHover } from './debug/value-hover.ts';
 import { registerDiagnoseLog } from './diagnose-log.ts';
+import { registerApplyChange } from './edits/apply-change.ts';
 import { withoutNeedlessTrace } from './edits/needless-trace.ts';
 import { offerBestValues } from './edits/offer-best-values.ts';
 import { registerNumberSteps } from './edits/step-number.ts';
@@ -120,6 +121,7 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
     registerDebugger(language, platform, network),
     createFaultMarks(runs),
     offerBestValues(client, runs),
+    registerApplyChange(client, runs),
     registerDiagnoseLog(language),
     registerImportTraining(language),
     registerExportAlgorithmBox(language),

@@ -1,5 +1,6 @@
 /** Explains one or two points of an experiment, for the command line and the library. */
 import path from 'node:path';
+import type { PlaceQuestion } from '../runtime/api/change-request.ts';
 import type {
   ExplainedPoint,
   ExplainedPoints,
@@ -23,15 +24,17 @@ import { missingSets, withRivalSets } from '../runtime/report/explanation/gap-re
 import { trainingComparison, trainingText } from '../runtime/report/explanation/training/training-text.ts';
 import { byteUnitOf } from '../runtime/report/explanation/words.ts';
 import { showsSeed } from '../runtime/report/rows.ts';
+import type { ChangeServices } from './changes/find-point.ts';
+import { locateChanges } from './changes/locate-changes.ts';
 import { chooseExperiments, listExperiments } from './choose-experiments.ts';
 import { count } from './count.ts';
 import { type Environment, UsageError } from './environment.ts';
+import { addressOf, type LoadedFile } from './load-file.ts';
 import { storedPlan } from './model-tables.ts';
 import { axisTexts, labelOf, listPoints } from './point-labels.ts';
+import { modelsOf } from './with-torch.ts';
 
-export interface ExplainRequest {
-  readonly file: string;
-  readonly text: string;
+export interface ExplainRequest extends Pick<LoadedFile, 'file' | 'text' | 'origin'> {
   readonly experiment: string | undefined;
   /** Indices in the sweep. If empty, the experiment must have at most two points. */
   readonly points: readonly number[];
@@ -58,7 +61,7 @@ export async function explainPoints(
   const { name } = experiment;
   const expansion = createExpansion(experiment);
   const points = choosePoints(request.points, expansion, name);
-  const { onOutput, text, jobs = defaultJobs, fresh } = request;
+  const { onOutput, file, text, origin, jobs = defaultJobs, fresh } = request;
   const link = usesTorch(experiment) ? await torch?.link(experiment, request.jobs) : undefined;
   const run = {
     ...storedPlan(whole, experiment, environment),
@@ -86,7 +89,16 @@ export async function explainPoints(
     if ('problem' in answer) return answer;
     const details = JSON.parse(new TextDecoder().decode(answer.bytes)) as ExplanationDetails | RerunPlan;
     if (details.kind === 'explanation') return details.explanation;
-    return explainTraining(experiment, details, { run: runSweep, text, onProgress });
+    const located = await withSources(
+      details,
+      { uri: addressOf(file, environment), text, experiment: name, axes },
+      {
+        catalog: environment.catalog,
+        analyze: (edited, uri, onBuilt) => environment.analyze(edited, uri, onBuilt, modelsOf(environment)),
+      },
+      origin,
+    );
+    return explainTraining(experiment, located, { run: runSweep, onProgress });
   }
 
   if (isOperation('train', experiment.run)) request.onReruns?.(points.length);
@@ -112,6 +124,25 @@ export async function explainPoints(
     await runner.close();
   }
   return trainings.size > 0 ? describeTrainings(experiment, trainings) : describePoints(experiment, collectives);
+}
+
+/** Gives each change its line. */
+export async function withSources(
+  plan: RerunPlan,
+  point: Omit<PlaceQuestion, 'trainingId' | 'changes'>,
+  services: ChangeServices,
+  origin?: LoadedFile['origin'],
+): Promise<RerunPlan> {
+  const asked = plan.changes.map(({ edits, links }) => ({ edits: links ? [links] : edits }));
+  const places = await locateChanges({ ...point, trainingId: plan.trainingId, changes: asked }, services);
+  const changes = plan.changes.map((change, index) => {
+    const found = places[index];
+    if (!found) return change;
+    const { place, file } = found;
+    const { startLine } = file || !origin ? place : origin(place).place;
+    return { ...change, source: { ...(file && { file }), line: startLine + 1 } };
+  });
+  return { ...plan, changes };
 }
 
 /** As `describePoints`, for a training. */

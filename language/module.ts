@@ -14,6 +14,7 @@ import {
   type PartialLangiumSharedServices,
 } from 'langium/lsp';
 import type { Catalog } from '../runtime/api/descriptor.ts';
+import type { Analyze } from './analyze.ts';
 import type { BackgroundChecks } from './background/background-checks.ts';
 import { AT_ONCE } from './background/work-queue.ts';
 import { type Catalogs, toCatalogs } from './catalogs.ts';
@@ -50,6 +51,8 @@ export interface SynclineServices {
   readonly syncline: LangiumServices;
   readonly background: BackgroundChecks;
   readonly testWriter: TestWriter;
+  /** Analyzes a text beside the open documents. */
+  readonly analyzeTrial: Analyze;
 }
 
 /** `host` replaces shared services, such as the pacing of updates. */
@@ -88,7 +91,7 @@ export function createSynclineServices(
     context.connection?.languages.inlayHint.refresh().catch(() => undefined);
   });
   if (!context.connection) void shared.workspace.ConfigurationProvider.initialized({});
-  return { shared, syncline, background, testWriter };
+  return { shared, syncline, background, testWriter, analyzeTrial };
 }
 
 function sharedEditorModule(catalogs: Catalogs): Module<LangiumSharedServices, PartialLangiumSharedServices> {

@@ -5,13 +5,15 @@ import { askOfPoint, askWorker, createWorkerReader } from '../browser/ask-worker
 import { runPointsInWorkers } from '../browser/run-points.ts';
 import { sweepInWorkers } from '../browser/sweep-in-workers.ts';
 import type { FromPanel, ResultsView, ToPanel } from '../client/messages.ts';
+import { answerChanges, refuseChanges } from '../client/panel/answer-changes.ts';
 import { createPageCharts } from '../client/panel/page-charts.ts';
 import { createChartRedrawer } from '../client/panel/redraw-charts.ts';
 import { storedPoint } from '../client/panel/stored-point.ts';
 import { createViewSender, type ViewSender } from '../client/panel/view-sender.ts';
 import { type RunSession, startRunSession } from '../client/runs/run-session.ts';
 import { throttle } from '../client/throttle.ts';
-import type { ExplanationProgress } from '../runtime/api/explanation.ts';
+import type { ChangeOffer } from '../runtime/api/change-request.ts';
+import type { ExplanationProgress, SourceLine } from '../runtime/api/explanation.ts';
 import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
 import {
   linesOfBodies,
@@ -123,8 +125,10 @@ export function createResults({
     else if (message.type === 'stopPoint') session.stopPoint(message.axes);
     else if (message.type === 'run') onRunAgain(name);
     else if (message.type === 'reveal' && editor.file() === file) onReveal(message.line);
-    else if (message.type === 'revealLink' && !message.file && editor.text() === text) onReveal(message.line);
-    else if (message.type === 'compareFile') {
+    else if (message.type === 'revealLink') void revealLink(run, message);
+    else if (message.type === 'changes') {
+      void offersOf(run, message).then((offers) => frame.post({ type: 'offers', nth: message.nth, offers }));
+    } else if (message.type === 'compareFile') {
       void import('./difference.ts').then(({ showDifference }) => showDifference(text, editor.text()));
     } else if (message.type === 'details') {
       void detailsOf(run, message).then((details) => frame.post({ type: 'details', nth: message.nth, details }));
@@ -159,7 +163,7 @@ export function createResults({
   }
 
   async function detailsOf(
-    { session, experiment, records, lines, topologyLines, text }: Current,
+    { session, experiment, records, lines, topologyLines }: Current,
     { nth, axes, replay, explains, rivalSets }: Extract<FromPanel, { type: 'details' }>,
   ): Promise<PointDetails> {
     replaying?.abort();
@@ -181,7 +185,6 @@ export function createResults({
     const { rerunDetails } = await import('../client/panel/rerun-details.ts');
     return rerunDetails(experiment, details, {
       run: sweepInWorkers({ startWorker, jobs: JOBS, signal }),
-      text,
       onProgress,
     });
   }
@@ -190,8 +193,34 @@ export function createResults({
     const text = editor.text();
     const question = { uri: uriOf(editor.file()), text, experiment, written };
     const edits = await client.request<WriteQuestion, readonly OffsetEdit[]>(WRITE_REQUEST, question);
-    if (editor.text() !== text) return;
+    if (editor.text() === text) edit(edits);
+  }
+
+  function edit(edits: readonly OffsetEdit[]): boolean {
     editor.view.dispatch({ changes: edits.map(({ start, end, text: insert }) => ({ from: start, to: end, insert })) });
+    return true;
+  }
+
+  async function revealLink({ file, text }: Current, source: SourceLine | undefined): Promise<void> {
+    if (!source || source.file || editor.file() !== file) return;
+    const { followLine } = await import('../client/edits/follow-line.ts');
+    const line = followLine(text, editor.text(), source.line);
+    if (line !== undefined) onReveal(line);
+  }
+
+  async function offersOf(run: Current, message: ChangesMessage): Promise<readonly ChangeOffer[]> {
+    if (editor.file() !== run.file) return refuseChanges(message, 'Another file is open.');
+    return answerChanges(message, {
+      uri: uriOf(run.file),
+      experiment: run.experiment.name,
+      isCurrent: editor.text() === run.text,
+      text: editor.text,
+      ask: (request, question) => client.request(request, question),
+      reveal: (found) =>
+        found && !found.file ? onReveal(found.place.startLine + 1) : revealLink(run, message.changes[0].source),
+      edit,
+      run: () => onRunAgain(run.experiment.name),
+    });
   }
 
   /** File formats are loaded on demand. */

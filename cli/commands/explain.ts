@@ -48,6 +48,7 @@ export async function explain(
       jobs,
       fresh,
       text: loaded.text,
+      origin: loaded.origin,
       onReruns: (nPoints) => {
         isTraining = true;
         stderr.write(

@@ -5,8 +5,8 @@ import { plainText } from '../../driver/plain-text.ts';
 import type { ExplainedPoint, ExplainedPoints, SourceLine } from '../../runtime/api/explanation.ts';
 import type { ExplainedTraining, ExplainedTrainings } from '../../runtime/api/training-explanation.ts';
 import { BARS_TITLE, type ChangeBar, changeBars } from '../../runtime/report/explanation/change-bars.ts';
-import { trainingBars } from '../../runtime/report/explanation/training/training-bars.ts';
-import { listed, trainingLimitations } from '../../runtime/report/explanation/training/training-text.ts';
+import { resultText, trainingBars } from '../../runtime/report/explanation/training/training-bars.ts';
+import { changeName, listed, trainingLimitations } from '../../runtime/report/explanation/training/training-text.ts';
 import { byteUnitOf, cableFacts, limitingCables, shortName } from '../../runtime/report/explanation/words.ts';
 import { bar } from '../text-charts/draw-bars.ts';
 import { wrapText } from './wrap-text.ts';
@@ -57,17 +57,20 @@ function collectiveSections(point: ExplainedPoint, all: readonly ExplainedPoint[
 }
 
 function trainingSections(point: ExplainedTraining, layout: Layout): readonly string[] {
-  const others = listed(point, null).map(({ label }) => label);
-  const unlisted = others.length > 0 ? [`Also tried, without a large and clear gain: ${others.join(', ')}.`] : [];
+  const others = listed(point, null).map((change) =>
+    withoutBackticks(`  ${changeName(change)}: ${resultText(change, point)}`),
+  );
   return [
     layout.paragraph(point.text),
-    ...trainingBars(point).map(({ title, bars }) =>
-      [`${title}:`, ...bars.map(createBarPrinter(bars, layout))].join('\n'),
-    ),
-    [...unlisted, trainingLimitations(point).join(' ')].map(layout.paragraph).join('\n'),
+    ...trainingBars(point).map(({ title, bars }) => {
+      const drawBar = createBarPrinter(bars, layout);
+      const lines = bars.map((one) => drawBar(one) + (one.ownSeedsText ? `\n    ${one.ownSeedsText}` : ''));
+      return [`${title}:`, ...lines].join('\n');
+    }),
+    others.length > 0 ? ['Also tried:', ...others].join('\n') : '',
+    layout.paragraph(trainingLimitations(point).join(' ')),
   ];
 }
-
 function createBarPrinter(all: readonly ChangeBar[], { file, width }: Layout): (one: ChangeBar) => string {
   const behind = ({ valueText, effect, source }: ChangeBar): string =>
     plainText(`${valueText}${effect && `, ${effect}`}${placeText(source, file)}`);

@@ -20,6 +20,10 @@ export async function editsFor(
   const question: WriteQuestion = { uri: String(document.uri), text: document.getText(), experiment, written };
   const edits = await language.ask<readonly OffsetEdit[]>(WRITE_REQUEST, question);
   if (document.version !== version) return editsFor(language, document, experiment, written);
+  return textEdits(document, edits);
+}
+
+export function textEdits(document: vscode.TextDocument, edits: readonly OffsetEdit[]): readonly vscode.TextEdit[] {
   return edits.map(({ start, end, text }) =>
     vscode.TextEdit.replace(new vscode.Range(document.positionAt(start), document.positionAt(end)), text),
   );

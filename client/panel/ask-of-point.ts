@@ -65,14 +65,6 @@ export function createAskOfPoint(
     return { plan, experiment, plugins, bodies: ofText?.planned?.places.bodies };
   }
 
-  async function textOf({ uri, source, view }: Results): Promise<string | undefined> {
-    const { run, file } = view();
-    const past = run === undefined ? undefined : await runs.history.find(run);
-    return past
-      ? (await vscode.workspace.openTextDocument(runTextUri(past.id, file))).getText()
-      : currentText(source ?? uri);
-  }
-
   return async ({ uri, experiment, ...question }, token, onProgress) => {
     if (!vscode.workspace.isTrusted) return { problem: 'Points can be opened only in a trusted workspace.' };
     const { results, axes } = await resultsOfPoint(runs, uri, experiment, question.axes);
@@ -100,9 +92,8 @@ export function createAskOfPoint(
       const answer = await platform.askOfPoint(run, { ...question, axes, ...lines }, abort.signal, onProgress);
       if ('problem' in answer || !question.explains || !written || !isOperation('train', written.run)) return answer;
       const plan = JSON.parse(new TextDecoder().decode(answer.bytes));
-      const text = await textOf(results).catch(() => undefined);
       return await platform
-        .withReruns(run, abort.signal, (sweep) => rerunDetails(written, plan, { run: sweep, text, onProgress }))
+        .withReruns(run, abort.signal, (sweep) => rerunDetails(written, plan, { run: sweep, onProgress }))
         .then(answerOf, ({ message }: Error) => ({ problem: message }));
     } finally {
       listener?.dispose();

@@ -10,6 +10,7 @@ import { resultsOfPoint } from './results-of-point.ts';
 import { storedPoint } from './stored-point.ts';
 
 export const DETAILS_COMMAND = '_syncline.lookAtPoint';
+export const CHANGES_COMMAND = '_syncline.applyChange';
 export const EXPLAIN_COMMAND = '_syncline.explainPoint';
 
 /** Not in the command palette; the panel passes the axis values of a row. `onOpenPoint` is called with them first. */

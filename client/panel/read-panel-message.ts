@@ -2,8 +2,10 @@
 
 import * as v from 'valibot';
 import { LINE_DRAWINGS } from '../../runtime/api/chart.ts';
+import type { ParamValue } from '../../runtime/api/descriptor.ts';
 import { REPLAYS } from '../../runtime/api/point-details.ts';
 import { SERIES_FORMS } from '../../runtime/api/report.ts';
+import { CHANGED_PARTS } from '../../runtime/api/training-explanation.ts';
 import { shownChartSchema } from '../../runtime/base/records/chart-schema.ts';
 import { valuesByName } from '../../runtime/base/records/values-by-name.ts';
 import type { FromPanel } from '../messages.ts';
@@ -38,6 +40,23 @@ const earlier = v.exactOptional(
   v.strictObject({ run: v.pipe(v.string(), v.regex(/^[\w-]+$/)), model: shownChartSchema }),
 );
 
+const sourceLine = { file: v.exactOptional(v.string()), line: v.pipe(count, v.minValue(1)) };
+const settingPath = v.tupleWithRest([v.picklist(CHANGED_PARTS)], name);
+const settingEdit = v.union([
+  v.strictObject({
+    path: settingPath,
+    // The language server writes a value only if the edited text then plans exactly this value.
+    value: v.custom<ParamValue>((value) => value !== undefined && value !== null),
+    given: v.exactOptional(v.union([v.number(), v.string(), v.boolean()])),
+  }),
+  v.strictObject({
+    path: settingPath,
+    statements: v.array(count),
+    speed: v.picklist(['bandwidth', 'latency']),
+    factor: v.number(),
+  }),
+]);
+
 const schema = v.variant('type', [
   v.strictObject({ type: v.literal('ready'), drawsFirst: v.optional(v.boolean()) }),
   v.strictObject({
@@ -70,11 +89,24 @@ const schema = v.variant('type', [
     ),
     explains: v.exactOptional(v.literal(true)),
   }),
+  v.strictObject({ type: v.literal('revealLink'), axes, ...sourceLine }),
   v.strictObject({
-    type: v.literal('revealLink'),
+    type: v.literal('changes'),
+    nth: count,
+    action: v.picklist(['check', 'reveal', 'apply']),
+    seenNote: v.exactOptional(v.string()),
     axes,
-    file: v.exactOptional(v.string()),
-    line: v.pipe(count, v.minValue(1)),
+    trainingId: v.string(),
+    ownSeeds: v.strictObject({ seed: count, repeat: count }),
+    changes: v.pipe(
+      v.array(
+        v.strictObject({
+          edits: v.pipe(v.array(settingEdit), v.nonEmpty()),
+          source: v.exactOptional(v.strictObject(sourceLine)),
+        }),
+      ),
+      v.nonEmpty(),
+    ),
   }),
   v.strictObject({ type: v.literal('saveModel'), axes }),
   v.strictObject({ type: v.literal('debugPoint'), axes }),

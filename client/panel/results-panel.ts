@@ -4,6 +4,7 @@
  */
 
 import * as vscode from 'vscode';
+import type { ChangeOffer } from '../../runtime/api/change-request.ts';
 import type { ChartChoice } from '../../runtime/api/chart.ts';
 import type { ExplanationProgress } from '../../runtime/api/explanation.ts';
 import type { PointDetails } from '../../runtime/api/point-details.ts';
@@ -12,7 +13,7 @@ import type { EarlierChart, FirstView, FromPanel, ResultsView, ToPanel } from '.
 import { createPageCharts, type ShownCharts } from './page-charts.ts';
 import { freshNonce, panelHtml } from './panel-html.ts';
 import { panelStyle } from './panel-style.ts';
-import { DETAILS_COMMAND, EXPLAIN_COMMAND } from './point-details.ts';
+import { CHANGES_COMMAND, DETAILS_COMMAND, EXPLAIN_COMMAND } from './point-details.ts';
 import { readPanelMessage } from './read-panel-message.ts';
 import { createViewSender, withoutParticles } from './view-sender.ts';
 
@@ -31,7 +32,7 @@ export type OpenMessage = Extract<ToPanel, { type: 'openPoint' | 'explain' }>;
 /** Actions of the user in the panel. */
 export type PanelRequest = Exclude<
   FromPanel,
-  { type: 'ready' | 'received' | 'drawn' | 'image' | 'charts' | 'drawChart' | 'details' | 'closePoint' }
+  { type: 'ready' | 'received' | 'drawn' | 'image' | 'charts' | 'drawChart' | 'details' | 'closePoint' | 'changes' }
 >;
 
 export interface ResultsPanelOptions {
@@ -126,6 +127,10 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
           })
         : vscode.commands.executeCommand<PointDetails>(DETAILS_COMMAND, ...point, replay, replaying.token);
       void asking.then((details) => post({ type: 'details', nth, details }));
+    } else if (message.type === 'changes') {
+      void vscode.commands
+        .executeCommand<readonly ChangeOffer[]>(CHANGES_COMMAND, options.source, options.experiment, message)
+        .then((offers) => post({ type: 'offers', nth: message.nth, offers }));
     } else if (message.type === 'drawChart') {
       const { nth, chart, choice, earlier } = message;
       void options.redraw(chart, choice, earlier).then((model) => post({ type: 'chart', nth, model }));

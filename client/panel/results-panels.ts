@@ -123,7 +123,9 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
     if (entry.isHeldBack?.()) return;
     const experiment = entry.planned?.plan.experiments.find(({ name }) => name === entry.experiment);
     const canDebug = platform.debugAdapter && experiment && bodiesIn(experiment).size > 0;
-    panels.get(keyOf(entry))?.show(canDebug ? { ...entry.view(), canDebug } : entry.view());
+    const { baseline } = entry;
+    const view = baseline ? { ...entry.view(), baseline } : entry.view();
+    panels.get(keyOf(entry))?.show(canDebug ? { ...view, canDebug } : view);
   }
 
   return {

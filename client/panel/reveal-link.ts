@@ -1,6 +1,8 @@
-/** Shows the `link` statement of a cable, or the setting, that an explanation names. */
+/** Shows the `link` statement of a cable that an explanation names. */
 import * as vscode from 'vscode';
-import { findAbove } from '../history/find-above.ts';
+import { baseName } from '../base-name.ts';
+import { followLine } from '../edits/follow-line.ts';
+import { sourceFileOf } from '../history/find-above.ts';
 import type { FromPanel } from '../messages.ts';
 import { revealLine } from '../reveal-line.ts';
 import type { Results } from '../runs/results.ts';
@@ -8,21 +10,20 @@ import type { RunController } from '../runs/run-controller.ts';
 import { currentText, runTextUri } from '../runs/run-texts.ts';
 import { resultsOfPoint } from './results-of-point.ts';
 
-/** The line refers to the text that was run. If the file now has another statement there, that text opens instead. */
+/** The line refers to the text that was run. If the file no longer has it, that text opens instead. */
 export async function revealLink(
-  runs: Pick<RunController, 'find' | 'history'>,
+  runs: Pick<RunController, 'find' | 'history' | 'sourcesOf'>,
   shown: Results,
-  { axes, file, line }: Extract<FromPanel, { type: 'revealLink' }>,
+  { axes, file, line }: Omit<Extract<FromPanel, { type: 'revealLink' }>, 'type'>,
 ): Promise<void> {
   const { results = shown } = await resultsOfPoint(runs, shown.uri, shown.experiment, axes);
-  const view = results.view();
-  const origin = view.report?.origin?.file;
-  const source =
-    results.source ?? (origin === undefined ? undefined : await findAbove(results.uri, origin)) ?? results.uri;
-  if (file) return revealLine(vscode.Uri.joinPath(source, '..', file), line);
-  const past = view.run === undefined ? undefined : await runs.history.find(view.run);
-  if (!past) return revealLine(source, line);
-  const stored = await vscode.workspace.openTextDocument(runTextUri(past.id, view.file));
-  const [then, now] = [stored.getText(), await currentText(source)].map((text) => text?.split('\n')[line - 1]?.trim());
-  return revealLine(then === now ? source : stored.uri, line);
+  const source = await sourceFileOf(results);
+  const uri = file ? vscode.Uri.joinPath(source, '..', file) : source;
+  const sources = await runs.sourcesOf(results);
+  const ranText = file ? sources?.inputs?.find(({ path }) => path === file)?.text : sources?.text;
+  if (ranText === undefined) return revealLine(uri, line);
+  const moved = followLine(ranText, (await currentText(uri)) ?? '', line);
+  if (moved !== undefined) return revealLine(uri, moved);
+  const { run = '' } = results.view();
+  return revealLine(runTextUri(file ? `${run}/${file}` : run, baseName(uri.path)), line);
 }

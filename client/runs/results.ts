@@ -7,7 +7,7 @@ import type { Judging } from '../../runtime/host/records/judge.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { baseName } from '../base-name.ts';
 import type { ComparedRun } from '../history/compared-runs.ts';
-import type { ResultsView } from '../messages.ts';
+import type { Baseline, ResultsView } from '../messages.ts';
 import type { PlannedRun } from '../platform.ts';
 import type { RunProgress } from './run-progress.ts';
 import type { RunSession } from './run-session.ts';
@@ -55,6 +55,7 @@ export interface Entry extends Results {
   source?: vscode.Uri;
   /** Id of the run; `undefined` for runs of a previous session without one. */
   readonly run?: string;
+  baseline?: Baseline;
   /** The highlighted point. */
   mark?: ResultsView['mark'];
   /** Absent until the file is edited. */

@@ -272,6 +272,7 @@ function track(
     isPanelVisible,
     onChange,
   });
+  entry.baseline = request.baseline;
   current = isAside ? setAside(entry) : entry;
   const key = keyOf(entry);
   const before = entries.get(key);

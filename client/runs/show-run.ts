@@ -19,7 +19,7 @@ import { type RunSessionOptions, startRunSession } from './run-session.ts';
 import type { RunTexts } from './run-texts.ts';
 
 /** A run of one experiment from the plan of a text. */
-export interface WindowRun {
+export interface WindowRun extends Pick<ResultsView, 'baseline'> {
   readonly uri: vscode.Uri;
   readonly version: number;
   readonly text: string;

@@ -6,7 +6,7 @@
 import type { ChartModel, ChartSeries, SeriesChartModel } from '../../runtime/api/report.ts';
 import { seriesLooks } from '../../runtime/charts/drawing/series-looks.ts';
 import { EARLIER_RUN } from '../../runtime/charts/drawing/without-earlier-run.ts';
-import type { EarlierChart, ResultsView } from '../messages.ts';
+import type { Baseline, EarlierChart, ResultsView } from '../messages.ts';
 import { isOtherRun } from './other-run.ts';
 
 export interface EarlierRun {
@@ -20,9 +20,9 @@ export interface EarlierRun {
 
 export function createEarlierRun(): EarlierRun {
   let latest: ResultsView | undefined;
-  let before: ResultsView | undefined;
+  let before: Baseline | undefined;
   /** The run before `before`. The comparison with it stays if a rerun changes nothing. */
-  let older: ResultsView | undefined;
+  let older: Baseline | undefined;
   return {
     beside(view) {
       const { report, state, experiment } = view;
@@ -32,6 +32,7 @@ export function createEarlierRun(): EarlierRun {
         before = latest;
       }
       latest = view;
+      before = view.baseline ?? before;
       if (!report) return [];
       if (state === 'done' && older) {
         if (JSON.stringify(report.charts) === JSON.stringify(before?.report?.charts)) before = older;

@@ -28,7 +28,8 @@ export function fitState(state: PanelState, most = MOST): PanelState {
 }
 
 function withReport(state: PanelState, report: ExperimentReport | null): PanelState {
-  return { ...state, view: { ...state.view, report } };
+  const { baseline, ...view } = state.view;
+  return { ...state, view: { ...view, report } };
 }
 
 const unchanged = (report: ExperimentReport): ExperimentReport => report;

@@ -9,7 +9,6 @@ import type { Experiment } from '../api/plan.ts';
 import type { BodyValues, PointDetails, PointQuestion, PointTraffic } from '../api/point-details.ts';
 import type { RunSpec, TrainSpec } from '../api/run.ts';
 import type { ModelQuestion, ModelTable } from '../api/trained-model.ts';
-import { groupAt } from '../base/expr/row-at.ts';
 import { bodiesIn } from '../bodies/watch/measures-in.ts';
 import { traceEvents } from '../engines/chrome-trace.ts';
 import { createTimelineRecorder } from '../training/clock/timeline-recorder.ts';
@@ -20,7 +19,7 @@ import { pointSchedule } from './collective/point-schedule.ts';
 import { pointTimeline } from './collective/point-timeline.ts';
 import { pointTraffic } from './collective/point-traffic.ts';
 import { valueHistories } from './debug/value-histories.ts';
-import { createExpansion } from './expand.ts';
+import { createExpansion, triedAt } from './expand.ts';
 import { type ExplainOptions, explainPoint } from './explain/explain-point.ts';
 import { planReruns } from './explain/training/plan-reruns.ts';
 import type { Prepared } from './prepare.ts';
@@ -132,14 +131,6 @@ export function specAt(experiment: Experiment, axes: PointQuestion['axes']): Run
   if (index === undefined) throw new PointError('the run has no such point');
   const repeat = typeof axes.seed === 'number' ? axes.seed - expansion.seed : 0;
   return expansion.specAt(index, repeat >= 0 && repeat < expansion.nRepeats ? repeat : 0);
-}
-
-/** The points of a search are those that it has tried. */
-function triedAt({ search, ...experiment }: Experiment, axes: PointQuestion['axes']): Experiment {
-  const known = Object.fromEntries(
-    Object.entries(axes).flatMap(([name, value]) => (value === null ? [] : [[name, value]])),
-  );
-  return { ...experiment, axes: experiment.axes.map((group) => groupAt(group, known)) };
 }
 
 const DETAILS: ByOperation<RunSpec, PointDetails, [Catalog, Experiment, PointQuestion['lines']]> = {

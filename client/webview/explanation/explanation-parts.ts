@@ -4,7 +4,8 @@ import type { ChangeBar } from '../../../runtime/report/explanation/change-bars.
 import { element, withBoldNames } from '../element.ts';
 import { keepUnits } from '../keep-units.ts';
 
-type OnReveal = (source: SourceLine) => void;
+/** Replaces the label of a bar with a control, and adds a line below the bar. */
+export type BarControls<Bar> = (bar: Bar, label: string) => { readonly name: HTMLElement; readonly footer: HTMLElement } | undefined;
 
 /** Names are in backticks. */
 export const paragraph = (text: string, className?: string): HTMLElement =>
@@ -14,25 +15,19 @@ export const folded = (title: string, ...content: readonly HTMLElement[]): HTMLD
   element('details', { class: 'explanation-fold' }, element('summary', {}, title), ...content);
 
 /** `longest` is the value of a bar at full width. */
-export function barList(title: string, bars: readonly ChangeBar[], longest: number, onReveal?: OnReveal): HTMLElement {
-  const items = bars.map((bar) => barItem(bar, longest, onReveal));
+export function barList<Bar extends ChangeBar>(title: string, bars: readonly Bar[], longest: number, controlsOf?: BarControls<Bar>): HTMLElement {
+  const items = bars.map((bar) => barItem(bar, longest, controlsOf));
   const caption = title && element('figcaption', { class: 'detail' }, title);
   return element('figure', { class: 'changes' }, caption, element('ul', {}, ...items));
 }
 
-function barItem(
-  { label, value, valueText, effect, role, source }: ChangeBar,
-  longest: number,
-  onReveal?: OnReveal,
-): HTMLElement {
+function barItem<Bar extends ChangeBar>(item: Bar, longest: number, controlsOf?: BarControls<Bar>): HTMLElement {
+  const { label, value, valueText, effect, role } = item;
   const bar = element('span', { class: 'change-bar' });
   bar.style.width = `${(100 * value) / longest}%`;
   const text = keepUnits(label.replaceAll('`', ''));
-  const name = source
-    ? element('button', { type: 'button', class: 'link', title: `Go to line ${source.line}` }, text)
-    : element('span', {}, text);
-  if (source) name.addEventListener('click', () => onReveal?.(source));
+  const { name, footer } = controlsOf?.(item, text) ?? { name: element('span', {}, text), footer: '' };
   const detail = element('span', { class: 'detail' }, keepUnits(effect));
   const result = element('span', { class: 'change-time' }, detail, ` ${keepUnits(valueText)}`);
-  return element('li', { 'data-role': role }, name, result, value > 0 ? bar : '');
+  return element('li', { 'data-role': role }, name, result, value > 0 ? bar : '', footer);
 }

@@ -19,12 +19,12 @@ import { barList, folded, paragraph } from './explanation-parts.ts';
 export function trainingCard(
   explanation: TrainingExplanation,
   isComplete: boolean,
-  onReveal: (source: SourceLine) => void,
+  controlsOf: BarControls<TrainingBar>,
 ): readonly HTMLElement[] {
   const outcome = `On average over ${explanation.runs.length} seeds, ${continued(outcomeText(explanation))}`;
   const text = shortfallText(explanation, explanation.hasTarget) ? outcomeText(explanation) : outcome;
   const lists = trainingBars(explanation).map(({ title, bars }) =>
-    barList(title, bars, Math.max(...bars.map(({ value }) => value)), onReveal),
+    barList(title, bars, Math.max(...bars.map(({ value }) => value)), controlsOf),
   );
   const others = listed(explanation, null).map((change) =>
     element(

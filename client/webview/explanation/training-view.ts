@@ -28,7 +28,7 @@ const rerunsOf = ({ explained }: OpenedPoint): TrainingExplanation | undefined =
   explained?.kind === 'trainingExplanation' ? explained.explanation : undefined;
 
 export function createTrainingView(host: CollectiveHost): TrainingView {
-  const { requests, post, report } = host;
+  const { requests, report } = host;
   let points: readonly OpenedPoint[] = [];
   let state: 'idle' | 'asking' | 'running' = 'idle';
   /** Whether the user has agreed to train the PyTorch models of these points. */
@@ -41,6 +41,7 @@ export function createTrainingView(host: CollectiveHost): TrainingView {
   const bar = element('progress', { 'aria-label': 'Runs', max: MAX_RERUNS });
   const controls = element('div', { class: 'rerunning' }, toggle, status, bar);
   const cards = element('div', { class: 'explanations' });
+  const changes = createChangeControls(cards, host);
   toggle.addEventListener('click', () => {
     if (state === 'running') return requests.cancel();
     isConfirmed ||= state === 'asking';
@@ -113,7 +114,9 @@ export function createTrainingView(host: CollectiveHost): TrainingView {
   function draw(): void {
     const text = summaryText();
     summary.replaceChildren(...(text ? [paragraph(text, 'comparison')] : []));
+    changes.clear();
     cards.replaceChildren(...points.flatMap((point) => cardOf(point) ?? []));
+    if (state !== 'running') changes.check();
   }
 
   function cardOf(point: OpenedPoint): HTMLElement | undefined {
@@ -123,9 +126,7 @@ export function createTrainingView(host: CollectiveHost): TrainingView {
       return element('div', {}, heading, paragraph(`No explanation: ${explained.message}`));
     const explanation = rerunsOf(point) ?? partial.get(point);
     if (!explanation) return undefined;
-    const parts = trainingCard(explanation, explanation === rerunsOf(point), (source) =>
-      post({ type: 'revealLink', axes, ...source }),
-    );
+    const parts = trainingCard(explanation, explanation === rerunsOf(point), changes.of(axes, explanation));
     return element('div', {}, heading, ...parts);
   }
 

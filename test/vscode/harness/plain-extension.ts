@@ -79,7 +79,6 @@ async function errorsIn(text: string, file: string): Promise<readonly string[]> 
 
 async function detailsOf(
   run: StoredRun,
-  text: string,
   { axes, replay, explains, rivalSets }: Extract<FromPanel, { type: 'details' }>,
 ): Promise<PointDetails> {
   const { records, experiment, bodies } = run;
@@ -94,9 +93,7 @@ async function detailsOf(
     replay: replay ?? 'ifQuick',
   } as const;
   const details = JSON.parse([...answerInTime(experiment, question, builtinCatalog, STOPPED_CLOCK)].join(''));
-  return details.kind === 'reruns'
-    ? rerunDetails(experiment, details, { run: sweepHere(builtinCatalog), text })
-    : details;
+  return details.kind === 'reruns' ? rerunDetails(experiment, details, { run: sweepHere(builtinCatalog) }) : details;
 }
 
 export function createPlainExtension(post: (message: ToPanel) => void) {
@@ -148,7 +145,7 @@ export function createPlainExtension(post: (message: ToPanel) => void) {
       else if (message.type === 'received') views.received();
       else if (message.type === 'image' || message.type === 'charts') shown.receive(message);
       else if (message.type === 'details') {
-        void detailsOf(latest(), text, message).then((details) => post({ type: 'details', nth: message.nth, details }));
+        void detailsOf(latest(), message).then((details) => post({ type: 'details', nth: message.nth, details }));
       } else if (message.type === 'drawChart') {
         const { nth, chart: place, choice, earlier } = message;
         const { records, report } = earlier ? runs[Number(earlier.run)] : latest();

@@ -20,3 +20,10 @@ function replaced(owner: KindValue, [name, ...rest]: readonly string[], value: P
 /** The kind that has the last parameter of the path, or the part itself. */
 export const ownerAt = (spec: TrainSpec, [part, ...names]: SettingPath): KindValue =>
   names.slice(0, -1).reduce((owner, name) => owner.args[name] as KindValue, spec[part]!);
+
+/** `undefined` if the training has no such setting. */
+export const valueAt = (spec: TrainSpec, [part, ...names]: SettingPath): ParamValue | undefined =>
+  names.reduce<ParamValue | undefined>(
+    (owner, name) => (owner as Partial<KindValue> | undefined)?.args?.[name],
+    spec[part] ?? undefined,
+  );

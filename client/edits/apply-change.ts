@@ -1,0 +1,78 @@
+/** The command behind the links and the *Apply* buttons of a training's explanation. */
+import * as vscode from 'vscode';
+import type { ChangeOffer } from '../../runtime/api/change-request.ts';
+import type { Place } from '../../runtime/api/plan.ts';
+import { sourceFileOf } from '../history/find-above.ts';
+import type { SynclineLanguage } from '../language-client.ts';
+import { answerChanges, refuseChanges } from '../panel/answer-changes.ts';
+import { CHANGES_COMMAND } from '../panel/point-details.ts';
+import { resultsOfPoint } from '../panel/results-of-point.ts';
+import { revealLink } from '../panel/reveal-link.ts';
+import { revealRange } from '../reveal-line.ts';
+import { isPlanned, planText, requestOf } from '../runs/plan-text.ts';
+import type { RunController } from '../runs/run-controller.ts';
+import { textEdits, workspaceEdit } from './write-choice.ts';
+
+/** Not in the command palette. */
+export function registerApplyChange(language: SynclineLanguage, runs: RunController): vscode.Disposable {
+  async function answer(uri: vscode.Uri, name: string, message: ChangesMessage): Promise<readonly ChangeOffer[]> {
+    const shown = runs.find(uri, name);
+    const { results, axes } = await resultsOfPoint(runs, uri, name, message.axes);
+    if (!shown || !results) return refuseChanges(message, 'These results are no longer available.');
+    const source = await sourceFileOf(results);
+    if (source === results.uri && results.view().from)
+      return refuseChanges(message, 'The file that was run was not found.');
+    const document = await vscode.workspace.openTextDocument(source);
+    const { experiment } = results;
+    const { run, report, changed } = results.view();
+
+    async function rerun(): Promise<void> {
+      const file = await planText(language, source);
+      // The panel of a stored run stays as it is, so the panel of the new run gets its charts.
+      const isStored = String(uri) !== String(source);
+      const baseline =
+        isStored && report ? { run, report: { charts: report.charts, otherCurves: report.otherCurves } } : undefined;
+      if (isPlanned(file)) await runs.run({ ...requestOf(file, experiment, 'panel'), baseline });
+    }
+
+    return answerChanges(
+      { ...message, axes },
+      {
+        uri: String(source),
+        experiment,
+        isCurrent: !changed && !shown.compared && run !== undefined,
+        text: () => document.getText(),
+        ask: (request, question) => language.ask(request, question),
+        reveal(found) {
+          if (found)
+            return revealRange(
+              found.file ? vscode.Uri.joinPath(source, '..', found.file) : source,
+              selectionOf(found.place),
+            );
+          const [{ source: line }] = message.changes;
+          if (line) return revealLink(runs, shown, { axes: message.axes, ...line });
+          return void vscode.window.showInformationMessage(`${experiment} has an error, or no longer has this point.`);
+        },
+        edit: (edits) => editInView(document, textEdits(document, edits)),
+        run: () => void rerun(),
+      },
+    );
+  }
+
+  return vscode.commands.registerCommand(CHANGES_COMMAND, (uri: vscode.Uri, name: string, message: ChangesMessage) =>
+    answer(uri, name, message).catch((error: Error) => refuseChanges(message, `No edit is possible: ${error.message}`)),
+  );
+}
+
+/** A place of several lines gets only the cursor. */
+const selectionOf = ({ startLine, startCharacter, endLine, endCharacter }: Place): vscode.Range =>
+  new vscode.Range(startLine, startCharacter, startLine, endLine === startLine ? endCharacter : startCharacter);
+
+/** The editor gets the focus, so that *Undo* applies to the edit. */
+async function editInView(document: vscode.TextDocument, edits: readonly vscode.TextEdit[]): Promise<boolean> {
+  if (!(await vscode.workspace.applyEdit(workspaceEdit(document.uri, edits)))) return false;
+  const [{ range, newText }] = edits;
+  const end = document.positionAt(document.offsetAt(range.start) + newText.length);
+  await revealRange(document.uri, range.with({ end }));
+  return true;
+}

@@ -1,0 +1,96 @@
+/** What a change gains over the unchanged training with the same seed. Gains are logarithms of factors. */
+
+import type { RerunPlan, TrainingOutcome } from '../../../api/training-explanation.ts';
+import { sampleMean } from '../../../base/numbers/sample-mean.ts';
+import { meanOutcome, type Rerun } from './read-rerun.ts';
+import { hasTimeBudget } from './rerun-experiment.ts';
+
+const NEGLIGIBLE_FALL = 0.02;
+/** Exceeds every gain in a loss or a time. */
+const ARRIVAL_GAIN = 1000;
+
+export type RerunPair = readonly [before: Rerun, after: Rerun];
+
+export function paceGain([{ outcome: before }, { outcome: after }]: RerunPair): number {
+  if (!before.time || !after.time || before.diverged || after.diverged) return 0;
+  return Math.log(before.time / before.steps / (after.time / after.steps)) || 0;
+}
+
+/**
+ * `fall` is the logarithm of the factor by which the loss has fallen. While it is small, ratios of the fall count: a loss
+ * of 2.1 instead of 2.2 is twice the progress from 2.3.
+ */
+function progressOf(fall: number): number {
+  const shifted = Math.max(0, fall) + NEGLIGIBLE_FALL;
+  return shifted < 1 ? Math.log(shifted) : shifted - 1;
+}
+
+/** Compares the steps to the target, or else the losses near the end. */
+export function levelGain([before, after]: RerunPair): number {
+  if (!before.outcome.reached && !after.outcome.reached)
+    return progressOf(before.start - after.tail) - progressOf(before.start - before.tail);
+  if (!after.outcome.reached) return -levelGain([after, before]);
+  const savedBy = ({ outcome: fast }: Rerun, { outcome: slow }: Rerun): number =>
+    Math.max(0, Math.log(Math.max(1, slow.earliest?.steps ?? slow.steps) / Math.max(1, fast.steps)));
+  // Between two tests, only the gap between the ranges counts.
+  const inSteps = savedBy(after, before) - savedBy(before, after);
+  // The steps of a run that has missed the target are only a lower bound.
+  return before.outcome.reached ? inSteps : Math.max(inSteps, before.end - after.end);
+}
+
+/** A loss with a floor hardly falls, so the steps to the loss of the unchanged run also count. */
+export function learningGain(pair: RerunPair): number {
+  const [before, after] = pair;
+  const gain = levelGain(pair);
+  const isLower = before.tail < before.start && after.tail < before.tail - NEGLIGIBLE_FALL;
+  if (!isLower || before.outcome.reached || after.outcome.reached) return gain;
+  // Noise must not help: the unchanged run only has to touch the loss, and the changed run has to stay below it.
+  const touched = before.samples.find(({ level }) => level <= before.tail);
+  const kept = stepsToStayBelow(after, before.tail);
+  return touched && kept ? Math.max(gain, Math.log(touched.step / kept)) : gain;
+}
+
+/** The first stored step from which no sample exceeds the limit. */
+export const stepsToStayBelow = ({ samples }: Rerun, limit: number): number | undefined =>
+  samples.at(samples.findLastIndex(({ level }) => level > limit) + 1)?.step;
+
+/**
+ * The gain in the criterion by which a sweep of this training names its winner: the cost of the target, the time to a
+ * common loss, or the final loss. It orders the changes of both lists.
+ */
+export function criterionGain(plan: RerunPlan, pairs: readonly RerunPair[]): number {
+  const [before, after] = [0, 1].map((side) => meanOutcome(pairs.map((pair) => pair[side])));
+  if (after.nReached > 0) {
+    const arrivals = (after.nReached - before.nReached) / pairs.length;
+    const costOf = ({ time, steps }: TrainingOutcome): number => time ?? Math.max(1, steps);
+    return ARRIVAL_GAIN * arrivals + Math.log(costOf(before) / costOf(after));
+  }
+  const inLoss = sampleMean(pairs.map(([unchanged, changed]) => unchanged.end - changed.end));
+  if (
+    !before.time ||
+    !after.time ||
+    before.nDiverged > 0 ||
+    plan.hasTarget ||
+    plan.spec.stop.budget ||
+    hasTimeBudget(plan)
+  )
+    return inLoss;
+  const inTime = sampleMean(pairs.map((pair) => paceGain(pair) + stepsGain(pair)));
+  // A lower rate can pass the common loss later, and still end lower in the same time.
+  return inLoss > 0 && after.time <= before.time ? Math.max(inTime, 0) : inTime;
+}
+
+/** In the steps to the higher of the two final losses. */
+function stepsGain(pair: RerunPair): number {
+  const [before, after] = pair;
+  const common = Math.max(before.end, after.end);
+  if (common >= before.start) return levelGain(pair);
+  const stepsOf = ({ samples, outcome }: Rerun): number => {
+    const index = samples.findIndex(({ level }) => level <= common);
+    if (index < 0) return outcome.steps;
+    if (index === 0) return 1;
+    const [above, below] = samples.slice(index - 1);
+    return Math.ceil(above.step + ((below.step - above.step) * (above.level - common)) / (above.level - below.level));
+  };
+  return Math.log(stepsOf(before) / stepsOf(after));
+}
