@@ -4,7 +4,7 @@ import type { LSPClient } from '@codemirror/lsp-client';
 import { askOfPoint, askWorker, createWorkerReader } from '../browser/ask-workers.ts';
 import { runPointsInWorkers } from '../browser/run-points.ts';
 import { sweepInWorkers } from '../browser/sweep-in-workers.ts';
-import type { FromPanel, ResultsView, ToPanel } from '../client/messages.ts';
+import type { ChangesMessage, FromPanel, ResultsView, ToPanel } from '../client/messages.ts';
 import { answerChanges, refuseChanges } from '../client/panel/answer-changes.ts';
 import { createPageCharts } from '../client/panel/page-charts.ts';
 import { createChartRedrawer } from '../client/panel/redraw-charts.ts';

@@ -4,6 +4,7 @@ import type { ChangeOffer } from '../../runtime/api/change-request.ts';
 import type { Place } from '../../runtime/api/plan.ts';
 import { sourceFileOf } from '../history/find-above.ts';
 import type { SynclineLanguage } from '../language-client.ts';
+import type { ChangesMessage } from '../messages.ts';
 import { answerChanges, refuseChanges } from '../panel/answer-changes.ts';
 import { CHANGES_COMMAND } from '../panel/point-details.ts';
 import { resultsOfPoint } from '../panel/results-of-point.ts';

@@ -7,14 +7,14 @@ import {
   OFFER_REQUEST,
 } from '../../runtime/api/change-request.ts';
 import type { OffsetEdit } from '../../runtime/api/write-request.ts';
-import type { FromPanel } from '../messages.ts';
+import type { ChangesMessage } from '../messages.ts';
 
 export interface ChangeEditor extends Pick<ChangeQuestion, 'uri' | 'experiment'> {
   /** Whether the shown results have all points of the current text. */
   readonly isCurrent: boolean;
   text(): string;
   /** Sends a request to the language server. */
-  ask<Answer>(request: string, question: ChangeQuestion): Promise<Answer>;
+  ask<Answer>(request: `syncline/${string}`, question: ChangeQuestion): Promise<Answer>;
   /** `null` if the text has no place for the change. */
   reveal(place: ChangePlace | null): unknown;
   /** As one step of the undo history. Returns whether the text has changed. */

@@ -45,6 +45,7 @@ const FILES = [
   'bound.ts',
   'searches.ts',
   'estimates.ts',
+  'explained-rates.ts',
   'best.ts',
 ];
 
@@ -66,7 +67,7 @@ const FIGURES = [
   'open-file.ts',
 ];
 /** These measure quality, not costs. */
-const WITHOUT_RELEASE = ['added-tests.ts', 'authoring.ts', 'best.ts', 'estimates.ts'];
+const WITHOUT_RELEASE = ['added-tests.ts', 'authoring.ts', 'best.ts', 'estimates.ts', 'explained-rates.ts'];
 /** A single pair cannot tell a regression from noise. */
 const PAIRS_FOR_REGRESSION = 3;
 

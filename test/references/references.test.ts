@@ -3,11 +3,13 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { formatExplanation } from '../../cli/print/format-explanation.ts';
-import { describePoints } from '../../driver/explain-points.ts';
-import type { Explanation, RivalSet } from '../../runtime/api/explanation.ts';
+import { describePoints, describeTrainings } from '../../driver/explain-points.ts';
+import { createAnalyzer } from '../../language/analyze.ts';
+import type { ExplainedPoints, Explanation, RivalSet } from '../../runtime/api/explanation.ts';
 import type { Experiment, PlannedFile } from '../../runtime/api/plan.ts';
-import { linesOfTopologies, linkName } from '../../runtime/api/point-details.ts';
-import { expand } from '../../runtime/operations/expand.ts';
+import { linesOfTopologies } from '../../runtime/api/point-details.ts';
+import type { ExplainedTrainings, TrainingExplanation } from '../../runtime/api/training-explanation.ts';
+import { createExpansion, expand } from '../../runtime/operations/expand.ts';
 import { explainPoint } from '../../runtime/operations/explain/explain-point.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { searchInThread } from '../../runtime/operations/search/search-in-thread.ts';
@@ -15,6 +17,7 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
 import { missingSets, withRivalSets } from '../../runtime/report/explanation/gap-reason.ts';
 import { analyze } from '../language/marks.ts';
+import { explainHere } from '../runtime/operations/explain/sweep-here.ts';
 import { itLong } from '../size.ts';
 import { assertReference } from './assert-reference.ts';
 import { reportsText } from './report-text.ts';
@@ -22,7 +25,10 @@ import { reportsText } from './report-text.ts';
 const MAX_LISTED = 12;
 const LONG = ['closedForm', 'slowReductions', 'enginesDisagree', 'outOfMemory'];
 
-function describeReferences(subject: string, textOf: (experiment: Experiment, file: PlannedFile) => string): void {
+function describeReferences(
+  subject: string,
+  textOf: (experiment: Experiment, file: PlannedFile, source: string) => string | Promise<string>,
+): void {
   const source = readFileSync(`test/references/${subject}.syncline`, 'utf8');
   const names = [...source.matchAll(/^experiment (\w+)/gm)].map(([, name]) => name);
   describe(`whole ${subject}`, () => {
@@ -33,8 +39,8 @@ function describeReferences(subject: string, textOf: (experiment: Experiment, fi
       file = planned;
     });
     for (const [index, name] of names.entries())
-      (LONG.includes(name) ? itLong : it)(name, () =>
-        assertReference(`${subject}/${name}`, textOf(file.plan.experiments[index], file)),
+      (LONG.includes(name) || subject === 'trainings' ? itLong : it)(name, async () =>
+        assertReference(`${subject}/${name}`, await textOf(file.plan.experiments[index], file, source)),
       );
 
     it('have no reference without an experiment', () => {
@@ -43,18 +49,26 @@ function describeReferences(subject: string, textOf: (experiment: Experiment, fi
   });
 }
 
-function listed(items: readonly string[]): string {
-  const rest = items.length > MAX_LISTED ? [`and ${items.length - MAX_LISTED} more`] : [];
-  return [...items.slice(0, MAX_LISTED), ...rest].join(', ') || 'none';
-}
+const shortened = (items: readonly unknown[]): readonly unknown[] =>
+  items.length > MAX_LISTED ? [...items.slice(0, MAX_LISTED - 1), `${items.length - MAX_LISTED} more`, items.at(-1)] : items;
 
-/** What only the JSON format and the panel show. */
-function furtherFields({ nSteps, nSimulations, lowerBound, limitingLinks, idleLinks }: Explanation): string {
-  return [
-    `steps: ${nSteps}, simulations: ${nSimulations}, lower bound: ${lowerBound?.toPrecision(4)} s`,
-    `limiting links: ${listed(limitingLinks.map(linkName))}`,
-    `idle links: ${idleLinks ? listed(idleLinks.map(linkName)) : 'unknown'}`,
-  ].join('\n');
+/** Every field of the JSON format, with six digits. A line has one field, or one object of a list. */
+function allFields({ points, ...head }: ExplainedPoints | ExplainedTrainings): string {
+  const spell = (value: unknown): string =>
+    JSON.stringify(value, (key, part) => {
+      // These hashes change with every new default, and with the last digit of a curve.
+      if (key === 'trainingId' || key === 'curveKey') return typeof part;
+      if (Array.isArray(part)) return shortened(part);
+      return typeof part === 'number' && !Number.isInteger(part) ? Number(part.toPrecision(6)) : part;
+    }).replace(/"(\w+)":/g, '$1: ');
+  const fields = [head, ...points].flatMap((part) => Object.entries(part)).filter(([, value]) => value !== undefined);
+  return fields
+    .map(([name, value]) =>
+      name === 'changes' || name === 'cables'
+        ? [`${name}:`, ...(name === 'cables' ? shortened(value) : value).map(spell)].join('\n  ')
+        : spell({ [name]: value }).slice(1, -1),
+    )
+    .join('\n');
 }
 
 describeReferences('explanations', (experiment, { places }) => {
@@ -73,7 +87,17 @@ describeReferences('explanations', (experiment, { places }) => {
   });
   const explained = describePoints(experiment, new Map(found.entries()));
   const printed = formatExplanation(explained, 'explanations.syncline');
-  return `${[printed, ...explained.points.map(furtherFields)].join('\n\n')}\n`;
+  return `${printed}\n\n${allFields(explained)}\n`;
+});
+
+const services = { catalog: builtinCatalog, analyze: createAnalyzer(builtinCatalog) };
+
+describeReferences('trainings', async (experiment, { places }, source) => {
+  const found = new Map<number, TrainingExplanation>();
+  for (let point = 0; point < createExpansion(experiment).nPoints; point++)
+    found.set(point, await explainHere(source, { experiment, point, places }, services));
+  const explained = describeTrainings(experiment, found);
+  return `${formatExplanation(explained, 'trainings.syncline')}\n\n${allFields(explained)}\n`;
 });
 
 describeReferences('results', (experiment) => {

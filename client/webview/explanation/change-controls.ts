@@ -1,14 +1,24 @@
 /** The link and the *Apply* button of each listed change of a training. */
 
+import type { ChangeOffer } from '../../../runtime/api/change-request.ts';
+import type { TrainingChange, TrainingExplanation } from '../../../runtime/api/training-explanation.ts';
+import type { TrainingBar } from '../../../runtime/report/explanation/training/training-bars.ts';
+import { capitalized } from '../../../runtime/report/explanation/words.ts';
+import type { ChangesMessage, ToPanel } from '../../messages.ts';
+import { element, withBoldNames } from '../element.ts';
+import { keepUnits } from '../keep-units.ts';
+import type { Row } from '../table/row-of-point.ts';
+import type { CollectiveHost } from './collective-view.ts';
+import type { BarControls } from './explanation-parts.ts';
+
 const BUTTON_LABELS = { apply: 'Apply', open: 'Open', run: 'Run', none: 'Apply' } as const;
 
 export interface ChangeControls {
   /** Creates the controls for the bars of one explanation. */
   of(axes: Row, explanation: TrainingExplanation): BarControls<TrainingBar>;
-  /** Forgets the controls, before the cards are drawn again. */
+  /** Enables the buttons of this point whose change can be written into the file. */
+  check(axes: Row): void;
   clear(): void;
-  /** Enables the buttons whose change can be written into the file. */
-  check(): void;
 }
 
 interface ChangeRow {
@@ -16,16 +26,14 @@ interface ChangeRow {
   show(offer: ChangeOffer): void;
 }
 
-export function createChangeControls(cards: HTMLElement, { post, onOpen }: Pick<CollectiveHost, 'post' | 'onOpen'>): ChangeControls {
+export function createChangeControls(
+  cards: HTMLElement,
+  { post, onCompare: onOpen }: Pick<CollectiveHost, 'post' | 'onCompare'>,
+): ChangeControls {
   const waiting = new Map<number, readonly ChangeRow[]>();
   let nth = 0;
-  let checks: (() => void)[] = [];
-  let state: 'unchecked' | 'checked' | 'stale' = 'unchecked';
-
-  function check(): void {
-    state = 'checked';
-    for (const checkPoint of checks) checkPoint();
-  }
+  const checks = new Map<Row, () => void>();
+  let isStale = false;
 
   window.addEventListener('message', ({ data }: MessageEvent<ToPanel>) => {
     if (data?.type !== 'offers') return;
@@ -34,11 +42,15 @@ export function createChangeControls(cards: HTMLElement, { post, onOpen }: Pick<
   });
   // The file can be edited while the user is elsewhere.
   const leave = (): void => {
-    if (state === 'checked') state = 'stale';
+    isStale = true;
+  };
+  const refresh = (): void => {
+    if (isStale) for (const check of checks.values()) check();
+    isStale = false;
   };
   window.addEventListener('blur', leave);
   cards.addEventListener('pointerleave', () => document.hasFocus() || leave());
-  for (const type of ['pointerenter', 'focusin']) cards.addEventListener(type, () => state === 'stale' && check());
+  for (const type of ['pointerenter', 'focusin']) cards.addEventListener(type, refresh);
 
   function of(axes: Row, { trainingId, ownSeeds }: TrainingExplanation): BarControls<TrainingBar> {
     const rows: ChangeRow[] = [];
@@ -48,7 +60,7 @@ export function createChangeControls(cards: HTMLElement, { post, onOpen }: Pick<
       waiting.set(++nth, asked);
       post({ type: 'changes', nth, ...request, axes, trainingId, ownSeeds, changes });
     }
-    checks.push(() => ask(rows, { action: 'check' }));
+    checks.set(axes, () => ask(rows, { action: 'check' }));
 
     return ({ change, ownSeedsText }, label) => {
       if (!change) return undefined;
@@ -76,17 +88,14 @@ export function createChangeControls(cards: HTMLElement, { post, onOpen }: Pick<
         button.disabled = true;
         ask([row], { action: 'apply', seenNote: shown?.note });
       });
-      const ownResult = element('span', { class: 'detail' }, ownSeedsText ? `${keepUnits(capitalized(ownSeedsText))}. ` : '');
+      const ownResult = element(
+        'span',
+        { class: 'detail' },
+        ownSeedsText ? `${keepUnits(capitalized(ownSeedsText))}. ` : '',
+      );
       return { name, footer: element('div', { class: 'change-offer' }, button, element('span', {}, ownResult, note)) };
     };
   }
 
-  return {
-    of,
-    check,
-    clear() {
-      checks = [];
-      state = 'unchecked';
-    },
-  };
+  return { of, check: (axes) => checks.get(axes)?.(), clear: () => checks.clear() };
 }

@@ -1,8 +1,10 @@
-/** The sentences and the two lists that explain one training. */
-import type { SourceLine } from '../../../runtime/api/explanation.ts';
 import type { TrainingExplanation } from '../../../runtime/api/training-explanation.ts';
 import { continued } from '../../../runtime/base/notes/answer.ts';
-import { resultText, trainingBars } from '../../../runtime/report/explanation/training/training-bars.ts';
+import {
+  resultText,
+  type TrainingBar,
+  trainingBars,
+} from '../../../runtime/report/explanation/training/training-bars.ts';
 import {
   changeName,
   findingsText,
@@ -13,7 +15,7 @@ import {
 } from '../../../runtime/report/explanation/training/training-text.ts';
 import { element } from '../element.ts';
 import { keepUnits } from '../keep-units.ts';
-import { barList, folded, paragraph } from './explanation-parts.ts';
+import { type BarControls, barList, folded, paragraph } from './explanation-parts.ts';
 
 /** An incomplete explanation shows all results so far, and draws no conclusion. */
 export function trainingCard(

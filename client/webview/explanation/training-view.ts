@@ -13,6 +13,7 @@ import {
 } from '../../../runtime/report/explanation/training/time-factors.ts';
 import { trainingComparison } from '../../../runtime/report/explanation/training/training-text.ts';
 import { element } from '../element.ts';
+import { createChangeControls } from './change-controls.ts';
 import type { CollectiveHost, CollectiveView } from './collective-view.ts';
 import { paragraph } from './explanation-parts.ts';
 import type { OpenedPoint } from './opened-point.ts';
@@ -34,6 +35,7 @@ export function createTrainingView(host: CollectiveHost): TrainingView {
   /** Whether the user has agreed to train the PyTorch models of these points. */
   let isConfirmed = false;
   const partial = new WeakMap<OpenedPoint, TrainingExplanation>();
+  const finished = new Set<OpenedPoint>();
   const rivals = element('div');
   const summary = element('div');
   const toggle = element('button', { type: 'button', class: 'action' });
@@ -114,9 +116,13 @@ export function createTrainingView(host: CollectiveHost): TrainingView {
   function draw(): void {
     const text = summaryText();
     summary.replaceChildren(...(text ? [paragraph(text, 'comparison')] : []));
-    changes.clear();
-    cards.replaceChildren(...points.flatMap((point) => cardOf(point) ?? []));
-    if (state !== 'running') changes.check();
+    for (const [index, point] of points.entries()) {
+      // A finished card keeps its buttons while the other point runs.
+      if (finished.has(point)) continue;
+      cards.children[index].replaceWith(cardOf(point) ?? element('div', { hidden: true }));
+      if (rerunsOf(point)) finished.add(point);
+      if (rerunsOf(point) || state !== 'running') changes.check(point.axes);
+    }
   }
 
   function cardOf(point: OpenedPoint): HTMLElement | undefined {
@@ -135,6 +141,9 @@ export function createTrainingView(host: CollectiveHost): TrainingView {
     show(next) {
       if (state === 'running') requests.cancel();
       points = next;
+      finished.clear();
+      changes.clear();
+      cards.replaceChildren(...points.map(() => element('div')));
       isConfirmed = false;
       const { rows, axes } = report();
       const seed = points[0].axes.seed;

@@ -85,7 +85,7 @@ function valueEdits(point: WrittenPoint, { path, value }: ValueEdit): readonly E
 
 /** An expression of the parameters of a function also serves its other calls, and a bound of a range is no single value. */
 function isReplaceable({ node, caller }: Origin): boolean {
-  if (ast.isValues(node.$container) && node.$container.operator) return false;
+  if ((ast.isRange(node.$container) || ast.isSpan(node.$container)) && node.$container.operator) return false;
   const isLocal = (part: AstNode): boolean =>
     ast.isNameReference(part) && localsAround(part, referredName(part)).length > 0;
   return !caller || !AstUtils.streamAst(node).some(isLocal);

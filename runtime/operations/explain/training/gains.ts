@@ -83,14 +83,18 @@ export function criterionGain(plan: RerunPlan, pairs: readonly RerunPair[]): num
 /** In the steps to the higher of the two final losses. */
 function stepsGain(pair: RerunPair): number {
   const [before, after] = pair;
-  const common = Math.max(before.end, after.end);
-  if (common >= before.start) return levelGain(pair);
-  const stepsOf = ({ samples, outcome }: Rerun): number => {
-    const index = samples.findIndex(({ level }) => level <= common);
-    if (index < 0) return outcome.steps;
-    if (index === 0) return 1;
-    const [above, below] = samples.slice(index - 1);
-    return Math.ceil(above.step + ((below.step - above.step) * (above.level - common)) / (above.level - below.level));
-  };
-  return Math.log(stepsOf(before) / stepsOf(after));
+  if (after.end > before.end) return -stepsGain([after, before]);
+  if (before.end >= before.start) return levelGain(pair);
+  // As in `learningGain`, the lower curve has to stay below that loss.
+  const touched = crossing(before, before.samples.findIndex(({ level }) => level <= before.end), before.end);
+  const kept = crossing(after, after.samples.findLastIndex(({ level }) => level > before.end) + 1, before.end);
+  return Math.max(0, Math.log(touched / kept));
+}
+
+/** The step at which the curve passes `limit` on its way to the sample with this index. */
+function crossing({ samples, outcome }: Rerun, index: number, limit: number): number {
+  if (index < 0 || index >= samples.length) return outcome.steps;
+  if (index === 0) return 1;
+  const [above, below] = samples.slice(index - 1);
+  return Math.ceil(above.step + ((below.step - above.step) * (above.level - limit)) / (above.level - below.level));
 }
