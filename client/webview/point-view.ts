@@ -90,6 +90,11 @@ export function createPointView(post: (message: FromPanel) => void, underAnswer:
     report: () => view?.report ?? { rows: [], axes: [], metrics: [], failures: [] },
     nameBeside: (point, other) => pointName(charted(), point, other),
     onCompare: compareWith,
+    onOpen(row) {
+      rival = undefined;
+      begin(row);
+      ask();
+    },
   };
   /** The open point, once it is known to be a collective or a finished training, and the row beside it. */
   let opened: OpenedPoint | undefined;

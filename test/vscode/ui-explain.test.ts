@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import * as path from 'node:path';
+import type { Locator } from 'playwright-core';
 import { TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { fabricPanels } from './harness/fabric-panels.ts';
 import { IN_SMALL_WINDOW, openPlainPanel } from './harness/plain-panel.ts';
@@ -19,6 +20,12 @@ experiment methods {
   train softmaxRegression(digits, batch: 4) with method
     across workers(8, compressor: comp, errorFeedback: true, computeTime: 50 ms, gradient: 10 MB)
     on wan using ring for 24 steps
+}
+`;
+
+const FLAT = `experiment flat {
+  train softmaxRegression(digits, batch: 16)
+    with sgd(0.001) for 200 steps
 }
 `;
 
@@ -90,9 +97,67 @@ describe('explanations in the user interface', () => {
     await panel.locator('.point').getByRole('button', { name: 'Explain' }).click();
     // Each of 24 steps has 7 rounds over two cables.
     await panel.getByText('which saves 6.72 s').waitFor();
-    await panel.getByRole('button', { name: 'latency: 0 s' }).click();
-    await page.locator('.statusbar').getByText('Ln 1, Col 1').waitFor();
+    await panel.getByRole('button', { name: 'latency: 0 s', exact: true }).click();
+    await page.locator('.statusbar').getByText('Ln 1, Col 63 (5 selected)').waitFor();
     await workbench.shoot('explain-training');
+  });
+
+  it('turn a flat curve into a falling one in two clicks, also after an edit and from a stored run', async () => {
+    const { page, workbench, workspace } = await beginScenario({ width: 1366, height: 768 });
+    const { panel } = fabricPanels(page, workbench, workspace.folder);
+    const code = (text: string) => page.locator('.view-line', { hasText: text });
+    const explain = panel.getByRole('button', { name: 'Explain', exact: true }).first();
+    const apply = panel.getByRole('button', { name: 'Apply lr: 2.5' });
+    const assertInView = async (part: Locator): Promise<void> => {
+      await part.waitFor();
+      assert.ok(await part.evaluate((node) => scrollY === 0 && node.getBoundingClientRect().bottom <= innerHeight));
+    };
+    async function assertApplied(loss: string): Promise<void> {
+      await code('2.5) for').waitFor();
+      await panel
+        .getByText(`to ${Number(loss).toFixed(3)} over`)
+        .first()
+        .waitFor();
+      await panel.locator('.legend-item', { hasText: 'earlier run' }).first().waitFor();
+      await assertInView(panel.locator('canvas:visible').first());
+    }
+    writeFileSync(path.join(workspace.folder, 'flat.syncline'), FLAT);
+    await workbench.openFile('flat.syncline');
+    await page.locator('.codelens-decoration a', { hasText: /run/i }).first().click();
+    await assertInView(explain);
+    await workbench.shoot('apply-1-flat');
+    await explain.click();
+    await assertInView(apply);
+    await workbench.shoot('apply-2-explained');
+    const loss = /([\d.]+) with your seed 0/.exec(await panel.locator('.change-offer').first().innerText())![1];
+    await apply.click();
+    await assertApplied(loss);
+    await workbench.shoot('apply-3-falling');
+
+    await page.keyboard.press('Control+z');
+    await code('0.001) for').waitFor();
+    await page.keyboard.press('F5');
+    await panel.getByText('to 2.29 over').first().waitFor();
+    await explain.click();
+    await apply.waitFor();
+    await workbench.putCursorBehind('experiment', { line: 'experiment flat' });
+    for (const key of ['Home', 'Enter', 'Enter']) await page.keyboard.press(key);
+    await panel.getByRole('button', { name: 'lr: 2.5', exact: true }).click();
+    await page.locator('.statusbar').getByText('Ln 5, Col 19 (5 selected)').waitFor();
+    await apply.click();
+    await assertApplied(loss);
+
+    await page.keyboard.type('0.01');
+    await workbench.command('Syncline: Open Past Run');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: '2.29' }).first().click();
+    await panel.getByText('to 2.29 over').first().waitFor();
+    await explain.click();
+    await apply.waitFor();
+    await workbench.shoot('apply-4-stored');
+    await apply.click();
+    await assertApplied(loss);
+    await workbench.shoot('apply-5-from-stored');
+    await page.keyboard.press('Control+s');
   });
 
   it('lead from a bar to the limiting cable, a second point, the `link` statement and the shared steps', async () => {

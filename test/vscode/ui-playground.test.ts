@@ -29,6 +29,27 @@ describe('the playground', () => {
     await shoot('0-start');
   });
 
+  it('applies a listed change, and opens a point that the file already has', async () => {
+    const own = await openPlayground();
+    const panel = own.frameLocator('iframe[title=Results]');
+    await writeInPlayground(
+      own,
+      'experiment slow {\n  train quadratic([1]) with sgd(r) for 5 steps\n  vary r = [0.004, 0.04]\n}',
+    );
+    await own.locator('.lenses button', { hasText: /^Run( \(2 points\))?$/ }).click();
+    await panel.getByText('r = 0.04').first().waitFor();
+    await panel.getByRole('button', { name: 'Explain', exact: true }).click();
+    await panel.getByText('Adds 1 point.').nth(1).waitFor();
+    if (TAKES_SHOTS) await own.screenshot({ path: 'out/shots/playground-apply.png' });
+    await panel.getByRole('button', { name: 'Apply lr: 1' }).first().click();
+    await own.getByText('vary r = [0.004, 0.04, 1]').waitFor();
+    await panel.locator('.figures tbody button').nth(2).waitFor();
+    await panel.getByRole('button', { name: 'Explain', exact: true }).click();
+    await panel.getByRole('button', { name: 'Open lr: 1' }).click();
+    await panel.getByText('at most 40 runs').waitFor();
+    await own.close();
+  });
+
   it('shows the timeline of a training point, whose bars lead to their lines', async () => {
     const own = await openPlayground();
     await writeInPlayground(

@@ -28,7 +28,7 @@ interface ChangeRow {
 
 export function createChangeControls(
   cards: HTMLElement,
-  { post, onCompare: onOpen }: Pick<CollectiveHost, 'post' | 'onCompare'>,
+  { post, onOpen }: Pick<CollectiveHost, 'post' | 'onOpen'>,
 ): ChangeControls {
   const waiting = new Map<number, readonly ChangeRow[]>();
   let nth = 0;

@@ -30,6 +30,8 @@ export interface CollectiveHost {
   /** The name of a point that is compared with `other`. */
   nameBeside(point: Row, other: Row): string;
   onCompare(rival: Row | undefined): void;
+  /** Opens another point in the same place. */
+  onOpen(point: Row): void;
 }
 
 export function createCollectiveView(host: CollectiveHost): CollectiveView {

@@ -1,3 +1,4 @@
+/** The sentences and the two lists that explain one training. */
 import type { TrainingExplanation } from '../../../runtime/api/training-explanation.ts';
 import { continued } from '../../../runtime/base/notes/answer.ts';
 import {

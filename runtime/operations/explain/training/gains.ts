@@ -1,6 +1,6 @@
 /** What a change gains over the unchanged training with the same seed. Gains are logarithms of factors. */
 
-import type { RerunPlan, TrainingOutcome } from '../../../api/training-explanation.ts';
+import type { RerunPlan } from '../../../api/training-explanation.ts';
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';
 import { meanOutcome, type Rerun } from './read-rerun.ts';
 import { hasTimeBudget } from './rerun-experiment.ts';
@@ -55,29 +55,22 @@ export const stepsToStayBelow = ({ samples }: Rerun, limit: number): number | un
   samples.at(samples.findLastIndex(({ level }) => level > limit) + 1)?.step;
 
 /**
- * The gain in the criterion by which a sweep of this training names its winner: the cost of the target, the time to a
+ * The gain in the criterion by which a sweep of this training names its winner: the cost of the target or of a
  * common loss, or the final loss. It orders the changes of both lists.
  */
 export function criterionGain(plan: RerunPlan, pairs: readonly RerunPair[]): number {
   const [before, after] = [0, 1].map((side) => meanOutcome(pairs.map((pair) => pair[side])));
-  if (after.nReached > 0) {
-    const arrivals = (after.nReached - before.nReached) / pairs.length;
-    const costOf = ({ time, steps }: TrainingOutcome): number => time ?? Math.max(1, steps);
-    return ARRIVAL_GAIN * arrivals + Math.log(costOf(before) / costOf(after));
-  }
+  const [costBefore, costAfter] = [0, 1].map((side) => sampleMean(pairs.map((pair) => pair[side].cost)));
+  const hasCost = costBefore > 0 && costAfter > 0;
+  const inSteps = Math.log(Math.max(1, before.steps) / Math.max(1, after.steps));
+  const inCost = hasCost ? Math.log(costBefore / costAfter) : inSteps;
+  if (after.nReached > 0) return (ARRIVAL_GAIN * (after.nReached - before.nReached)) / pairs.length + inCost;
   const inLoss = sampleMean(pairs.map(([unchanged, changed]) => unchanged.end - changed.end));
-  if (
-    !before.time ||
-    !after.time ||
-    before.nDiverged > 0 ||
-    plan.hasTarget ||
-    plan.spec.stop.budget ||
-    hasTimeBudget(plan)
-  )
-    return inLoss;
-  const inTime = sampleMean(pairs.map((pair) => paceGain(pair) + stepsGain(pair)));
-  // A lower rate can pass the common loss later, and still end lower in the same time.
-  return inLoss > 0 && after.time <= before.time ? Math.max(inTime, 0) : inTime;
+  const hasBudget = plan.spec.stop.budget !== undefined || hasTimeBudget(plan) || plan.costMetric === 'steps';
+  if (!hasCost || hasBudget || plan.hasTarget || before.nDiverged > 0) return inLoss;
+  const gain = inCost - inSteps + sampleMean(pairs.map(stepsGain));
+  // A lower rate can pass the common loss later, and still end lower at the same cost.
+  return inLoss > 0 && inCost >= 0 ? Math.max(gain, 0) : gain;
 }
 
 /** In the steps to the higher of the two final losses. */
@@ -86,7 +79,11 @@ function stepsGain(pair: RerunPair): number {
   if (after.end > before.end) return -stepsGain([after, before]);
   if (before.end >= before.start) return levelGain(pair);
   // As in `learningGain`, the lower curve has to stay below that loss.
-  const touched = crossing(before, before.samples.findIndex(({ level }) => level <= before.end), before.end);
+  const touched = crossing(
+    before,
+    before.samples.findIndex(({ level }) => level <= before.end),
+    before.end,
+  );
   const kept = crossing(after, after.samples.findLastIndex(({ level }) => level > before.end) + 1, before.end);
   return Math.max(0, Math.log(touched / kept));
 }
