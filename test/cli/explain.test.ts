@@ -54,7 +54,7 @@ describe('syncline explain', () => {
       const { stdout, stderr } = await call(['explain', 'train.syncline']);
       assert.match(stderr, /at most 40 runs/);
       // The loss is 0.75 ^ 10 / 2.
-      assert.match(stdout, /lr: 0.25 .* 0.02816 \(train.syncline:1\)/);
+      assert.match(stdout, /lr: 0.75 .* 4.768e-7 \(train.syncline:1\)/);
     }),
   );
 
