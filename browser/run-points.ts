@@ -26,6 +26,8 @@ export interface RunPointsOptions {
   /** Called a few times per second during long trainings. */
   readonly onUnderway?: (underway: Underway) => void;
   readonly onStop?: OnStop;
+  /** Takes over the idle workers after the last run, which are otherwise terminated. */
+  readonly onIdle?: (worker: TaskWorker) => void;
   /** Terminates all workers. */
   readonly signal: AbortSignal;
 }
@@ -47,12 +49,13 @@ interface Running {
   asked: Range | undefined;
   /** The `pointKey` of the training that it has reported last, until that ends. */
   point?: string | undefined;
+  hasStarted?: true;
 }
 
 /** Rejects with a sentence when there is nothing to run, or no worker can start. */
 export function runPointsInWorkers(
   experiment: Experiment,
-  { startWorker, jobs, onText, onUnderway, onStop, signal }: RunPointsOptions,
+  { startWorker, jobs, onText, onUnderway, onStop, onIdle, signal }: RunPointsOptions,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     const workers = new Set<Running>();
@@ -102,6 +105,7 @@ export function runPointsInWorkers(
         return;
       }
       if ('header' in answer) {
+        running.hasStarted = true;
         if (nRuns === undefined) {
           nRuns = answer.nRuns;
           remaining.push({ from: 0, to: nRuns });
@@ -123,6 +127,11 @@ export function runPointsInWorkers(
       const nSucceeded = nDone - nFailed;
       // A search counts its runs itself.
       if (!experiment.search) onText(encodeRecord({ type: 'end', experiment: experiment.name, nSucceeded, nFailed }));
+      for (const idle of workers) {
+        if (!onIdle || !idle.hasStarted) continue;
+        workers.delete(idle);
+        onIdle(idle.worker);
+      }
       close(resolve);
     };
     const replaceIfStopped = (running: Running): void => {

@@ -1,5 +1,5 @@
 /** Entry of all browser workers; the first message selects the task. */
-import type { Task } from './tasks.ts';
+import type { PointsQuestion, Task, TaskPort } from './tasks.ts';
 import { serveInWorker } from './workers/language.ts';
 import { answerPoint } from './workers/point.ts';
 import { runPoints } from './workers/points.ts';
@@ -11,7 +11,7 @@ self.addEventListener(
   'message',
   ({ data }: MessageEvent<Task>) => {
     if (data.task === 'language') serveInWorker(self, data.nWorkers);
-    else if (data.task === 'points') runPoints(self, data.experiment, data.trials);
+    else if (data.task === 'points') runSweeps(data);
     else if (data.task === 'report') readRun(self, data.options);
     else if (data.task === 'stored') answerStored(self, data.text, data.name, data.judging);
     else if (data.task === 'redraw') redraw(self);
@@ -21,3 +21,17 @@ self.addEventListener(
   },
   { once: true },
 );
+
+/** A further task replaces a finished sweep, because an explanation has many short ones. */
+function runSweeps({ experiment, trials }: Extract<Task, { task: 'points' }>): void {
+  const questions = new EventTarget();
+  self.onmessage = ({ data }: MessageEvent<PointsQuestion | Extract<Task, { task: 'points' }>>) => {
+    if ('task' in data) runSweeps(data);
+    else questions.dispatchEvent(new MessageEvent('message', { data }));
+  };
+  const port: TaskPort = {
+    postMessage: self.postMessage.bind(self),
+    addEventListener: questions.addEventListener.bind(questions),
+  };
+  runPoints(port, experiment, trials);
+}

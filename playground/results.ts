@@ -183,10 +183,9 @@ export function createResults({
     const details: PointDetails | RerunPlan = JSON.parse(given.text);
     if (details.kind !== 'reruns') return details;
     const { rerunDetails } = await import('../client/panel/rerun-details.ts');
-    return rerunDetails(experiment, details, {
-      run: sweepInWorkers({ startWorker, jobs: JOBS, signal }),
-      onProgress,
-    });
+    return sweepInWorkers({ startWorker, jobs: JOBS, signal }, (run) =>
+      rerunDetails(experiment, details, { run, onProgress }),
+    );
   }
 
   async function write(experiment: string, written: Written): Promise<void> {

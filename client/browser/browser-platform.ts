@@ -44,7 +44,7 @@ export function createBrowserPlatform(startWorker: () => Worker): Platform {
     startRedrawing: () => askWorker(startWorker, { task: 'redraw' }),
     startReadingPoints: () => askWorker(startWorker, { task: 'storedPoints' }),
     startDescribing: () => askWorker(startWorker, { task: 'describe' }),
-    withReruns: (_request, signal, use) => use(sweepInWorkers({ startWorker, jobs: JOBS, signal })),
+    withReruns: (_request, signal, use) => sweepInWorkers({ startWorker, jobs: JOBS, signal }, use),
     async askOfPoint(request, question, signal, onProgress) {
       const answer = await askOfPoint(startWorker, experimentOf(request), question, signal, onProgress);
       return 'problem' in answer ? answer : { bytes: new TextEncoder().encode(answer.text) };

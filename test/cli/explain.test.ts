@@ -53,7 +53,7 @@ describe('syncline explain', () => {
     inFolder(FILES, async ({ call }) => {
       const { stdout, stderr } = await call(['explain', 'train.syncline']);
       assert.match(stderr, /at most 40 runs/);
-      // The loss is 0.75 ^ 10 / 2.
+      // The loss is 0.25 ^ 10 / 2.
       assert.match(stdout, /lr: 0.75 .* 4.768e-7 \(train.syncline:1\)/);
     }),
   );
