@@ -24,14 +24,14 @@ self.addEventListener(
 
 /** A further task replaces a finished sweep, because an explanation has many short ones. */
 function runSweeps({ experiment, trials }: Extract<Task, { task: 'points' }>): void {
-  const questions = new EventTarget();
-  self.onmessage = ({ data }: MessageEvent<PointsQuestion | Extract<Task, { task: 'points' }>>) => {
-    if ('task' in data) runSweeps(data);
-    else questions.dispatchEvent(new MessageEvent('message', { data }));
+  const listeners: ((event: MessageEvent) => void)[] = [];
+  self.onmessage = (event: MessageEvent<PointsQuestion | Extract<Task, { task: 'points' }>>) => {
+    if ('task' in event.data) runSweeps(event.data);
+    else for (const listener of listeners) listener(event);
   };
   const port: TaskPort = {
     postMessage: self.postMessage.bind(self),
-    addEventListener: questions.addEventListener.bind(questions),
+    addEventListener: (_type, listener) => listeners.push(listener),
   };
   runPoints(port, experiment, trials);
 }

@@ -212,7 +212,7 @@ export function createResults({
     return answerChanges(message, {
       uri: uriOf(run.file),
       experiment: run.experiment.name,
-      isCurrent: editor.text() === run.text,
+      isCurrent: editor.text() === run.text && run.session.view().state === 'done',
       text: editor.text,
       ask: (request, question) => client.request(request, question),
       reveal: (found) =>

@@ -25,12 +25,12 @@ export function registerApplyChange(language: SynclineLanguage, runs: RunControl
       return refuseChanges(message, 'The file that was run was not found.');
     const document = await vscode.workspace.openTextDocument(source);
     const { experiment } = results;
-    const { run, report, changed } = results.view();
+    const isStored = String(uri) !== String(source);
+    const { run, report, changed, state, isQuick } = results.view();
 
     async function rerun(): Promise<void> {
       const file = await planText(language, source);
       // The panel of a stored run stays as it is, so the panel of the new run gets its charts.
-      const isStored = String(uri) !== String(source);
       const baseline =
         isStored && report ? { run, report: { charts: report.charts, otherCurves: report.otherCurves } } : undefined;
       if (isPlanned(file)) await runs.run({ ...requestOf(file, experiment, 'panel'), baseline });
@@ -41,7 +41,7 @@ export function registerApplyChange(language: SynclineLanguage, runs: RunControl
       {
         uri: String(source),
         experiment,
-        isCurrent: !changed && !shown.compared && run !== undefined,
+        isCurrent: !isStored && state === 'done' && !changed && !isQuick,
         text: () => document.getText(),
         ask: (request, question) => language.ask(request, question),
         reveal(found) {
