@@ -74,7 +74,11 @@ function withAllPoints(chart: SeriesChartModel, points: readonly CurvesOfPoint[]
   const series = points.flatMap(({ charts, look }, index) => {
     const same =
       index === 0 ? chart : charts.find(({ x, y }) => x.label === chart.x.label && y.label === chart.y.label);
-    return same?.series.map((one) => (look.label ? { ...one, name: look.label, look } : one)) ?? [];
+    return (
+      same?.series.map((one) =>
+        look.label ? { ...one, look, ...(points.length > 1 && { name: look.label }) } : one,
+      ) ?? []
+    );
   });
   // A logarithmic axis would omit the negative values of the second point.
   const hasNegative = series.some((one) => one.points.some(({ y }) => y < 0));
