@@ -46,7 +46,7 @@ describe('fabrics in the user interface', () => {
       'train quadratic([1, 2]) with adPsgd(0.01) across workers(16, computeTime: 10 ms, gradient: 1 GB)',
       'on weakLink(pod, from: 5, to: 17, speed: 10%) for 800 steps',
     ]);
-    const answer = (await panel.getByText('The busiest link is').textContent()) ?? '';
+    const answer = (await panel.locator('.notes').getByText('The busiest link is').textContent()) ?? '';
     const [, link] = /The busiest link is (.*rank 5.*), busy/.exec(answer) ?? [];
     assert.ok(link, answer);
     await workbench.shoot('training-bottleneck');
