@@ -101,7 +101,14 @@ function asJson({ rows, metrics }: Selection, all: readonly RunRow[]): string {
   const stored = new Map(all.map((row) => [row.id, row]));
   const listed = rows.map((row) => {
     const whole = stored.get(row.id) ?? row;
-    const { verdict: _verdict, nFailures: _nFailures, edits: _edits, group: _group, ...fields } = whole;
+    const {
+      verdict: _verdict,
+      nFailures: _nFailures,
+      edits: _edits,
+      constants: _constants,
+      group: _group,
+      ...fields
+    } = whole;
     return { ...fields, settings: settingsAsJson(whole), point: pointAsJson(row, metrics) };
   });
   return `${JSON.stringify(listed, null, 2)}\n`;

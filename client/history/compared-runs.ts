@@ -52,6 +52,7 @@ export function comparedRuns(given: readonly ReportedRow[], looks: RunLooks = {}
     report,
     curves,
     changes,
+    position: positionOf(row, columns),
     look: looks[row.id] ?? i,
     place: axes.map(({ values, ...axis }) => ({ ...axis, value: values[i] })),
   }));
@@ -133,4 +134,11 @@ export function runOfPoint(
   const run = runs.find((one) => pointsOf(one).some((place) => keyOf(place) === key));
   const own = Object.entries(axes).filter(([name]) => run?.report.axes.some((axis) => axis.name === name));
   return run && { run, axes: Object.fromEntries(own) };
+}
+
+function positionOf({ settings }: ReportedRow['row'], columns: readonly SettingColumn[]): ComparedRun['position'] {
+  if (columns.length !== 1 || SEED_SETTINGS.includes(columns[0].path)) return undefined;
+  const [{ name, path }] = columns;
+  const numbers = settings[path]?.numbers;
+  return numbers?.length === 1 ? { name, value: numbers[0] } : undefined;
 }

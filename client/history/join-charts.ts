@@ -60,7 +60,7 @@ export function joinCharts(group: readonly ChartOfRun[]): ChartModel {
   const caption = isAlike
     ? models[0].caption
     : group.flatMap(({ run, model }) => (model.caption ? `${run.name}: ${model.caption}` : [])).join(' ');
-  const { kind, title, facets, isDefault, isPlane, draw } = models[0];
+  const { kind, title, facets, isDefault, isPlane, draw, criterion } = models[0];
   return {
     kind,
     title,
@@ -74,6 +74,7 @@ export function joinCharts(group: readonly ChartOfRun[]): ChartModel {
       plots: facets.plots.map((plot) => ({ title: plot.title, value: plot.value })),
     },
     ...(draw && { draw }),
+    ...(criterion && { criterion }),
     ...(models.some(({ hasBounds }) => hasBounds) && { hasBounds: true }),
     ...(models.some(({ comparesEngines }) => comparesEngines) && { comparesEngines: true }),
     ...(caption && { caption }),

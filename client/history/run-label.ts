@@ -6,7 +6,11 @@ import { metricText, type RunRow } from '../../runtime/host/runs/run-rows.ts';
 import { groupRuns } from '../../runtime/host/runs/selection/run-groups.ts';
 import { settingsLabel } from '../../runtime/host/runs/settings/setting-columns.ts';
 
-export const resultText = (row: RunRow): string => [row.finding, metricText(row)].filter(Boolean).join(', ');
+/** A verdict is long, so the numbers that decide it come before it. */
+export function resultText(row: RunRow): string {
+  const parts = row.finding ? [row.criterion, row.finding, metricText(row)] : [metricText(row), row.criterion];
+  return parts.filter(Boolean).join(', ');
+}
 
 /** The text after the name of the run. Begins with its results, because a narrow view cuts the end. */
 export function runDescription(row: RunRow, now: Date): string {
@@ -25,7 +29,10 @@ export function startOf(run: Pick<PastRun, 'started'>, now: Date): string {
 export function settingsLabels(rows: readonly RunRow[]): ReadonlyMap<string, string> {
   return new Map(
     groupRuns(rows).flatMap((group) =>
-      group.rows.map(({ id, settings }) => [id, settingsLabel(settings, group.columns)]),
+      group.rows.map(({ id, constants, settings }) => [
+        id,
+        [constants, settingsLabel(settings, group.columns)].filter(Boolean).join(', '),
+      ]),
     ),
   );
 }

@@ -86,10 +86,73 @@ export interface CriterionRankings extends Criterion {
   readonly conditions: readonly ConditionRanking[];
 }
 
+/**
+ * - `plateau`, `onset`: the values are flat at the upper end of the axis, or only at its lower end.
+ * - `proportional`: they follow a power of the axis.
+ * - `linear`, `logarithmic`: each unit of the axis, or each doubling, adds the same amount.
+ * - `optimum`: a point inside the range beats all others, without a caveat.
+ * - `turn`: any other single change of direction.
+ * - `plain`: any other rise or fall.
+ */
+export const TREND_SHAPES = [
+  'plateau',
+  'onset',
+  'proportional',
+  'linear',
+  'logarithmic',
+  'optimum',
+  'turn',
+  'plain',
+] as const;
+
+export interface TrendPoint {
+  /** The value of the axis. */
+  readonly x: number;
+  readonly value: number;
+}
+
+export interface TrendShape<Point = TrendPoint> {
+  readonly shape: (typeof TREND_SHAPES)[number];
+  /** The last point before an onset. A plateau can have one too. */
+  readonly flatUpTo?: Point;
+  /** The first point of a plateau. */
+  readonly flatFrom?: Point;
+  /** For `optimum` and `turn`. */
+  readonly extremum?: Point;
+  /** For `proportional`: from this point on, the values follow the axis to the power of `exponent`. */
+  readonly proportionalFrom?: Point;
+  readonly exponent?: number;
+}
+
+/** How a quantity depends on the only axis of a sweep. */
+export interface ReportTrend extends TrendShape {
+  readonly axis: string;
+  readonly quantity: Quantity;
+  /** The ends of the axis, among the points with a result. */
+  readonly first: TrendPoint;
+  readonly last: TrendPoint;
+  /** A setting wins with the lowest or the highest value that the file tries. */
+  readonly isBestAtEnd?: true;
+}
+
+export const EFFECT_DIRECTIONS = ['rises', 'falls', 'none'] as const;
+
+/** How the result changes between the ends of one axis. The factors are at least 1, and span all values of the other axis. */
+export interface AxisEffect {
+  readonly axis: string;
+  readonly direction: (typeof EFFECT_DIRECTIONS)[number];
+  readonly minFactor: number;
+  readonly maxFactor: number;
+}
+
 export interface ReportComparison {
   readonly roles: Readonly<Record<string, AxisRole>>;
   /** The axes that compete. If there are none, one ranking orders all points, and it has no winner. */
   readonly candidates: readonly string[];
   /** The first one decides. The others, such as the final loss beside the time, may have other winners. */
   readonly criteria: readonly CriterionRankings[];
+  /** The shape of the first criterion, or of the column that the answer describes. Absent up to version 0.9.0, like `effects`. */
+  readonly trend?: ReportTrend;
+  /** For a grid of two numeric conditions; the larger effect first. */
+  readonly effects?: readonly AxisEffect[];
 }

@@ -20,9 +20,10 @@ export interface ChoiceListener {
   onWrite(choice: ChartChoice): void;
 }
 
-/** Not for a table, a chart of a plugin that is not drawn yet, or the parts of a single point, which has no axes. */
+/** Not for a table, arrivals, a chart of a plugin that is not drawn yet, or the parts of a single point, which has no axes. */
 export const hasChoices = (model: ChartModel, { axes }: ChartContext): boolean =>
   model.y.label !== '' &&
+  model.criterion !== 'arrival' &&
   !(model.kind === 'line' && model.unfinished === 'all') &&
   (model.kind === 'heatmap' ? !model.summary : !model.isStacked || axes.some(({ name }) => name !== 'seed'));
 

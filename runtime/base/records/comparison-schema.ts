@@ -1,6 +1,14 @@
 /** The stored form of the comparison of a report. Fields are in the order in which they are written. */
 import * as v from 'valibot';
-import { AXIS_ROLES, CAVEATS, CRITERION_FORMS, SHORTFALLS, VERDICTS } from '../../api/comparison.ts';
+import {
+  AXIS_ROLES,
+  CAVEATS,
+  CRITERION_FORMS,
+  EFFECT_DIRECTIONS,
+  SHORTFALLS,
+  TREND_SHAPES,
+  VERDICTS,
+} from '../../api/comparison.ts';
 import { DIRECTIONS } from '../../api/run.ts';
 import { columnSchema } from './chart-schema.ts';
 import { valuesByName } from './values-by-name.ts';
@@ -47,8 +55,33 @@ const criterion = v.object({
   conditions: v.array(condition),
 });
 
+const trendPoint = v.object({ x: v.number(), value: v.number() });
+
+const trend = v.object({
+  axis: v.string(),
+  quantity,
+  shape: v.picklist(TREND_SHAPES),
+  first: trendPoint,
+  last: trendPoint,
+  flatUpTo: v.exactOptional(trendPoint),
+  flatFrom: v.exactOptional(trendPoint),
+  extremum: v.exactOptional(trendPoint),
+  proportionalFrom: v.exactOptional(trendPoint),
+  exponent: optionalNumber,
+  isBestAtEnd: flag,
+});
+
+const effect = v.object({
+  axis: v.string(),
+  direction: v.picklist(EFFECT_DIRECTIONS),
+  minFactor: v.number(),
+  maxFactor: v.number(),
+});
+
 export const comparisonSchema = v.object({
   roles: valuesByName(v.picklist(AXIS_ROLES)),
   candidates: v.array(v.string()),
   criteria: v.array(criterion),
+  trend: v.exactOptional(trend),
+  effects: v.exactOptional(v.array(effect)),
 });

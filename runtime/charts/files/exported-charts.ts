@@ -16,5 +16,7 @@ const emptyChart = ({ title, experiment }: ExperimentReport): ChartModel => ({
 export function exportedCharts(reports: readonly ExperimentReport[]): readonly ChartModel[] {
   const all = reports.flatMap((report) => report.charts);
   const charts = all.filter((chart) => all.length === 1 || chart.kind !== 'heatmap' || !chart.isDefault);
+  // Papers include pages by their numbers, which the charts of criteria must not shift.
+  charts.sort((a, b) => Number(a.criterion !== undefined) - Number(b.criterion !== undefined));
   return charts.length > 0 ? charts : reports.map(emptyChart);
 }

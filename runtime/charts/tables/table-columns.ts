@@ -7,7 +7,7 @@ import { type ChartModel, type ExperimentReport, OUTCOME, type ReportColumn } fr
 import { seedMeans, seedsNote } from './seed-means.ts';
 
 export interface TableColumns {
-  /** What the file asks for, and `diverged` if a run has. */
+  /** What the file asks for, what decides its comparison, and `diverged` if a run has. */
   readonly asked: readonly ReportColumn[];
   /** Further metrics that tell rows apart. For a single row, those that are not 0. */
   readonly telling: readonly ReportColumn[];
@@ -24,6 +24,7 @@ export function tableColumns(report: ExperimentReport, lets: readonly string[] =
   };
   const names = [
     ...(report.asked ?? mentionedIn(report, lets)),
+    ...decidingColumns(report),
     ...(rows.some(({ diverged }) => Boolean(diverged)) ? ['diverged'] : []),
     'chosen',
     OUTCOME,
@@ -32,6 +33,13 @@ export function tableColumns(report: ExperimentReport, lets: readonly string[] =
   const others = metrics.filter((metric) => !asked.includes(metric));
   const telling = others.filter(says);
   return { asked, telling, folded: others.filter((metric) => !telling.includes(metric)) };
+}
+
+/** The columns of the first criterion, and of a total that the answer gives beside it. */
+export function decidingColumns({ comparison }: ExperimentReport): readonly string[] {
+  return (comparison?.criteria ?? [])
+    .filter(({ form }, i) => i === 0 || form === 'total')
+    .map(({ quantity: { label } }) => (label === 'step' ? 'steps' : label));
 }
 
 /** Leaves out the metrics for which no row has a value, unless an error is the reason. */

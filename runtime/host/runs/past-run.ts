@@ -97,6 +97,8 @@ const schema = v.object({
   changedModule: v.optional(v.string()),
   /** The verdict of its comparison, in a few words. Absent up to 0.8.0. */
   finding: v.optional(v.string()),
+  /** The range of what decides its comparison, unless `metric` or `finding` has it. Absent up to 0.9.0. */
+  criterion: v.optional(v.string()),
 });
 
 export type PastRun = v.InferOutput<typeof schema> & {
@@ -120,7 +122,10 @@ export function parseJson<S extends v.GenericSchema>(expected: S, text = ''): v.
 
 export const readPastRun = (text: string | undefined): PastRun | undefined => parseJson(schema, text);
 
-export type RunSummary = Pick<PastRun, 'runs' | 'claims' | 'nFailures' | 'incomplete' | 'metric' | 'finding'>;
+export type RunSummary = Pick<
+  PastRun,
+  'runs' | 'claims' | 'nFailures' | 'incomplete' | 'metric' | 'finding' | 'criterion'
+>;
 
 /** What is known of a run before it starts. */
 export type RunFacts = Omit<

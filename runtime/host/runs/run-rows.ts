@@ -1,7 +1,10 @@
 /** The rows of the table of runs, for the editor and the terminal. */
+
 import { decoded } from '../../base/files/relative-paths.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { describePointCount } from '../../base/text/point-count.ts';
 import { formatQuantity } from '../../base/units/format.ts';
+import { constantsOfVersions } from './constants-of-versions.ts';
 import { distinctPaths } from './distinct-paths.ts';
 import { editedNames } from './edited-names.ts';
 import { isQuickRun, type PastRun } from './past-run.ts';
@@ -24,6 +27,7 @@ export interface RunRow
     | 'metric'
     | 'claims'
     | 'finding'
+    | 'criterion'
   > {
   /** Identifies its experiment and file. */
   readonly group: string;
@@ -33,6 +37,8 @@ export interface RunRow
   readonly changes: string;
   /** The definitions that were edited since then, for filters: `rate 0.2`. */
   readonly edits: readonly string[];
+  /** The constants that tell the version of its bodies from other versions: `slow 400 Mbps`. */
+  readonly constants?: string;
   readonly outcome: string;
   readonly verdict: Verdict;
   readonly problem?: string;
@@ -46,10 +52,11 @@ export type Verdict = 'passed' | 'open' | 'failed';
 export const groupOf = ({ experiment, source }: Pick<PastRun, 'experiment' | 'source'>): string =>
   `${experiment} ${decoded(source)}`;
 
-/** `runs` are sorted, latest first. Only filters need `edits`, for which all texts are compared. */
+/** `runs` are sorted, latest first. Only filters and the editor need `edits` and `constants`, for which all texts are compared. */
 export function runRows(runs: readonly PastRun[], { needsEdits = true } = {}): readonly RunRow[] {
   const inOrder = runs.toReversed();
   const allSettings = shownSettings(inOrder);
+  const constants = needsEdits ? constantsOfVersions(groupBy(runs, groupOf).values()) : undefined;
   const fileLabels = distinctPaths(runs.map(({ source }) => source));
   const previous = new Map<string, Pick<RunRow, 'experiment' | 'settings'>>();
   const previousRuns = new Map<string, PastRun>();
@@ -65,6 +72,8 @@ export function runRows(runs: readonly PastRun[], { needsEdits = true } = {}): r
     return {
       ...{ id, experiment, file, name, comment, started, seconds, state, pinned, metric, claims },
       ...(run.finding && { finding: run.finding }),
+      ...(run.criterion && { criterion: run.criterion }),
+      ...(constants?.has(id) && { constants: constants.get(id) }),
       group: key,
       fileLabel: fileLabels.get(run.source) ?? file,
       changes: repetitionOf(run) ?? (before ? describeChanges(before, described) : ''),

@@ -3,9 +3,11 @@
 import type { ExperimentReport } from '../../api/report.ts';
 import { OUTCOME } from '../../api/report.ts';
 import { pointsOfReport } from '../../charts/tables/seed-means.ts';
+import { decidingColumns } from '../../charts/tables/table-columns.ts';
 import { verdictSummary } from '../../report/comparison/sentences/summary.ts';
 import { describeOutcomes, isIncomplete, type Outcome } from '../../report/statistics/outcomes.ts';
 import type { RunSummary } from './past-run.ts';
+import { metricText } from './run-rows.ts';
 
 type MainMetric = NonNullable<RunSummary['metric']>;
 
@@ -15,14 +17,27 @@ export function summaryOf(report: ExperimentReport | null): RunSummary {
   const outcomes = report ? outcomesOf(report) : [];
   const metric = report ? mainMetric(report) : undefined;
   const worstOutcome = describeOutcomes(outcomes.filter(isIncomplete).slice(0, 1));
+  const finding = report?.comparison && !report.answer?.isPartial ? verdictSummary(report.comparison) : undefined;
+  // Without candidates, a finding is itself the range of the criterion.
+  const isInFinding = finding !== undefined && report?.comparison?.candidates.length === 0;
   return {
     runs: { done: report?.progress.done ?? 0, total: report?.progress.total ?? 0 },
     claims: { hold: countOf(true), total: claims.length, ...(countOf(null) > 0 && { undecided: countOf(null) }) },
     nFailures: report?.failures.length ?? 0,
     incomplete: describeOutcomes(outcomes),
     metric: metric && worstOutcome ? { ...metric, worstOutcome } : metric,
-    finding: report?.comparison && !report.answer?.isPartial ? verdictSummary(report.comparison) : undefined,
+    finding,
+    criterion: report && !isInFinding ? criterionRange(report, metric?.name) : undefined,
   };
+}
+
+/** `wallClock 5 s to 306 s`. A single timed training has no rival in its report, but other runs are compared by its time. */
+function criterionRange(report: ExperimentReport, mainName: string | undefined): string | undefined {
+  if (report.searches) return undefined;
+  const isSingle = report.progress.total === (report.progress.seeds ?? 1);
+  const name = [...decidingColumns(report), ...(isSingle ? ['wallClock'] : [])].find((one) => one !== mainName);
+  const metric = rangeOfColumn(report, name);
+  return metric && metricText({ metric });
 }
 
 /** Of all runs that have ended. A search is expected to have incomplete trials, and has none. */
@@ -42,7 +57,7 @@ function outcomesOf({ rows, failures, unfinished = [], statistics = [], searches
  * file asks for.
  */
 export function mainMetric(report: ExperimentReport): MainMetric | undefined {
-  const { searches, asked = [], directions = {}, metrics } = report;
+  const { searches, asked = [], directions = {} } = report;
   const goal = searches?.[0]?.goals[0];
   if (goal) {
     const values = searches.flatMap(({ best }) => best.slice(0, searches[0].goals.length > 1 ? undefined : 1));
@@ -53,7 +68,14 @@ export function mainMetric(report: ExperimentReport): MainMetric | undefined {
       values.map((point) => point.values[0]),
     );
   }
-  const name = asked.find((one) => Object.hasOwn(directions, one));
+  return rangeOfColumn(
+    report,
+    asked.find((one) => Object.hasOwn(directions, one)),
+  );
+}
+
+function rangeOfColumn(report: ExperimentReport, name: string | undefined): MainMetric | undefined {
+  const { metrics, directions = {} } = report;
   const metric = metrics.find((one) => one.name === name);
   return (
     metric && rangeOf(metric.name, metric.unit, directions[metric.name] === 'higher', meansOf(report, metric.name))

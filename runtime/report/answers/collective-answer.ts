@@ -3,7 +3,7 @@
 import type { Note } from '../../api/note.ts';
 import { answerNote } from '../../base/notes/note.ts';
 import { extent } from '../../base/numbers/extent.ts';
-import { describeComparison, subjectOf } from '../comparison/sentences/describe.ts';
+import { describeComparison, describeStandings, subjectOf } from '../comparison/sentences/describe.ts';
 import { withCaveat } from '../comparison/sentences/phrases.ts';
 import { type FinishedPoint, meanOf } from '../finished-points.ts';
 import type { Finding } from './finding.ts';
@@ -40,15 +40,22 @@ export function timeAnswer(
   { comparison, statement }: Finding,
 ): Note | undefined {
   if (statement || !comparison) return statement;
-  const { criterion, field, rankings, caveat } = comparison.main;
-  const [verdict] = describeComparison(comparison);
-  const isOfTimes = criterion.quantity.label === metric && field.candidates.length === 0;
-  if (verdict && !isOfTimes && rankings.some(({ entries }) => entries.length > 1)) return verdict;
+  const { main, others } = comparison;
+  const { rankings, caveat } = main;
+  const [verdict] = describeComparison({ ...comparison, others: [] });
+  const ofTimes = [main, ...others].find(
+    ({ criterion, field }) => criterion.quantity.label === metric && field.candidates.length === 0,
+  );
+  if (verdict && !ofTimes && rankings.some(({ entries }) => entries.length > 1)) return verdict;
   const times = points.flatMap((point) => meanOf(point, metric) ?? []);
   if (times.length === 0) return undefined;
   const [shortest, longest] = extent(times);
-  const data = { shortest, longest, ...(verdict && { subject: subjectOf(comparison.main) }) };
-  if (verdict && times.length > 1) return { ...verdict, code: 'time/result', data: { ...verdict.data, ...data } };
+  const data = { shortest, longest, ...(verdict && { subject: subjectOf(main) }) };
+  if (verdict && times.length > 1) {
+    // The data of this code are times, also where the text gives bandwidths.
+    const range = ofTimes && describeStandings(ofTimes);
+    return { ...verdict, code: 'time/result', data: { ...verdict.data, ...range?.data, ...data } };
+  }
   const text =
     times.length > 1
       ? `${takes} from ${rounded(shortest, 's')} to ${rounded(longest, 's')}.`

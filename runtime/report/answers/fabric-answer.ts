@@ -1,4 +1,4 @@
-/** The sentences of an answer that say what hash collisions and other jobs cost. */
+/** The sentences of an answer that say what hash collisions and other jobs cost, and why a slow cable may cost nothing. */
 
 import { median } from 'simple-statistics';
 import { SLOWDOWN_METRIC } from '../../api/metrics.ts';
@@ -6,7 +6,8 @@ import type { Note } from '../../api/note.ts';
 import type { Answer } from '../../api/report.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { withSentences } from '../../base/notes/answer.ts';
-import { descriptionNote, warningNote } from '../../base/notes/note.ts';
+import { answerNote, descriptionNote, notesOf, warningNote } from '../../base/notes/note.ts';
+import { extent } from '../../base/numbers/extent.ts';
 import { type FinishedPoint, meanOf, ranked } from '../finished-points.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
 import type { Results } from '../results.ts';
@@ -21,7 +22,17 @@ export function withFabric(
   results: Results,
   points: readonly FinishedPoint[],
 ): Answer | undefined {
-  return withSentences(answer, [collisionsIn(results, points), neighborsIn(results, points)]);
+  return withSentences(answer, [avoidedCableIn(points), collisionsIn(results, points), neighborsIn(results, points)]);
+}
+
+/** Equal times over the speed of a cable would suggest that its speed does not matter. */
+function avoidedCableIn(points: readonly FinishedPoint[]): Note | undefined {
+  const avoiding = points.filter(({ runs }) => notesOf(runs[0]).some(({ code }) => code === 'routes/avoided-cable'));
+  if (avoiding.length < 2) return undefined;
+  const [shortest, longest] = extent(avoiding.flatMap((point) => meanOf(point, 'time') ?? []));
+  if (longest > NOTICEABLE * shortest) return undefined;
+  const text = `The algorithm avoids the slowest cable at ${avoiding.length} of ${points.length} points.`;
+  return answerNote('fabric/avoided-cable', text, { count: avoiding.length, continuesAnswer: true });
 }
 
 const factor = (value: number): string => (value < 1.5 ? value.toFixed(2) : value.toFixed(2).replace(/0$/, ''));

@@ -6,6 +6,7 @@ import { countCombinations } from '../chart-groups.ts';
 import { createNames, isNumeric, shownAxes } from '../looks/point-names.ts';
 import { axisValueAt, type Results } from '../results.ts';
 import type { Rivals } from './rivals.ts';
+import { type NumericAxis, numericAxes } from './trends/numeric-axes.ts';
 
 export interface Field extends Rivals {
   /** The points under each condition. Without candidates, one group has all points. */
@@ -16,6 +17,8 @@ export interface Field extends Rivals {
   nameOf(point: number): string;
   /** For a single group of tuned points: `lr = 0.1`. */
   settingsOf?(point: number): string;
+  /** For a single group whose points differ only in numbers. */
+  readonly numericAxes?: readonly NumericAxis[];
   /** Absent for a single group. */
   readonly layout?: Layout;
 }
@@ -35,7 +38,9 @@ export function createField(results: Results, rivals: Rivals, x?: string): Field
   const hasRivals = candidates.length > 0;
   const conditionOf = grid.keyBy(hasRivals ? conditions : []);
   const groups = new Map<number, number[]>();
-  for (const point of distinctPoints(results, [...candidates, ...conditions])) {
+  const axes = [...candidates, ...conditions];
+  const points = distinctPoints(results, axes);
+  for (const point of points) {
     const key = conditionOf(point);
     const group = groups.get(key);
     if (group) group.push(point);
@@ -48,7 +53,10 @@ export function createField(results: Results, rivals: Rivals, x?: string): Field
     nameOf: createNames(results, hasRivals ? candidates : conditions),
     ...(groups.size > 1
       ? { layout: layoutOf(results, conditions, x) }
-      : { settingsOf: (point) => chosenTexts({ chosen: results.chosenAt?.(point) }).join(', ') }),
+      : {
+          settingsOf: (point) => chosenTexts({ chosen: results.chosenAt?.(point) }).join(', '),
+          numericAxes: numericAxes(axes, points, results),
+        }),
   };
 }
 

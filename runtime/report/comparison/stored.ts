@@ -1,21 +1,52 @@
 /** Writes a comparison as the plain data of a report. */
-import type { ConditionRanking, CriterionRankings, RankedCandidate, ReportComparison } from '../../api/comparison.ts';
+
+import type {
+  ConditionRanking,
+  CriterionRankings,
+  RankedCandidate,
+  ReportComparison,
+  ReportTrend,
+  TrendPoint,
+} from '../../api/comparison.ts';
 import type { AxisValue } from '../../api/run.ts';
 import { axisValueAt } from '../results.ts';
 import type { Comparison, Standings } from './compare.ts';
 import { type Entry, type Ranking, winnerOf } from './ranking.ts';
 import type { Study } from './study.ts';
+import { effectsOf } from './trends/effects.ts';
+import { endOf } from './trends/sweep.ts';
+import { type Trend, trendOf } from './trends/trend.ts';
 import { earliestOf } from './verdict.ts';
 
 /** The rows of a report have all values, so large sweeps store only the beginning of their rankings. */
 const MAX_CANDIDATES = 16;
 const MAX_CONDITIONS = 32;
 
-export function storedComparison({ main, others }: Comparison, study: Study): ReportComparison {
+export function storedComparison({ main, others }: Comparison, study: Study, trend = trendOf(main)): ReportComparison {
+  const effects = effectsOf(main);
   return {
     roles: Object.fromEntries(study.lines.flatMap(({ role, axes }) => axes.map(({ name }) => [name, role]))),
     candidates: main.field.candidates,
     criteria: [main, ...others].map((standings) => storedStandings(standings, study)),
+    ...(trend && { trend: storedTrend(trend) }),
+    ...(effects && { effects }),
+  };
+}
+
+function storedTrend(trend: Trend): ReportTrend {
+  const { sweep, flatUpTo, flatFrom, extremum, proportionalFrom, exponent, isBestAtEnd } = trend;
+  const stored = ({ x, value }: TrendPoint): TrendPoint => ({ x, value });
+  return {
+    axis: trend.axis.name,
+    quantity: trend.standings.criterion.quantity,
+    shape: trend.shape,
+    first: stored(sweep[0]),
+    last: stored(endOf(sweep)),
+    ...(flatUpTo && { flatUpTo: stored(flatUpTo) }),
+    ...(flatFrom && { flatFrom: stored(flatFrom) }),
+    ...(extremum && { extremum: stored(extremum) }),
+    ...(proportionalFrom && { proportionalFrom: stored(proportionalFrom), exponent }),
+    ...(isBestAtEnd && { isBestAtEnd }),
   };
 }
 

@@ -35,6 +35,8 @@ function fieldOf(runs: readonly StoredRun[]): Field {
   const line = runs[0].changes.map(({ path, isNamed }) => ({ name: path, isNamed, parts: new Set([partAt(path)]) }));
   const haveOwnTasks = line.some(changesWork);
   const areRivals = !haveOwnTasks && roleOf(line) !== 'condition';
+  const positions = runs.flatMap(({ position }) => position ?? []);
+  const isNumeric = positions.length === runs.length;
   return {
     candidates: areRivals ? ['run'] : [],
     conditions: areRivals ? [] : ['run'],
@@ -42,5 +44,6 @@ function fieldOf(runs: readonly StoredRun[]): Field {
     groups: [[...runs.keys()]],
     noun: 'runs',
     nameOf: (i) => runs[i].name,
+    numericAxes: isNumeric ? [{ name: positions[0].name, positionOf: (i) => positions[i].value }] : [],
   };
 }

@@ -13,6 +13,8 @@ export interface StoredRun {
   readonly curves?: readonly RunCurve[];
   /** The settings in which the compared runs differ. */
   readonly changes: readonly { readonly path: string; readonly isNamed: boolean }[];
+  /** Its value of the only setting that differs, if that is a number. */
+  readonly position?: { readonly name: string; readonly value: number };
 }
 
 /** `undefined` unless all runs have this column, in one unit. */
