@@ -119,9 +119,11 @@ export interface TrendShape<Point = TrendPoint> {
   readonly flatFrom?: Point;
   /** For `optimum` and `turn`. */
   readonly extremum?: Point;
-  /** For `proportional`: from this point on, the values follow the axis to the power of `exponent`. */
-  readonly proportionalFrom?: Point;
+  /** For `proportional`: the power of the axis. */
   readonly exponent?: number;
+  /** Present if only the upper or the lower end of the sweep is proportional. */
+  readonly proportionalFrom?: Point;
+  readonly proportionalUpTo?: Point;
 }
 
 /** How a quantity depends on the only axis of a sweep. */

@@ -117,7 +117,8 @@ describe('the charts of a comparison', () => {
           .map(({ name, report }) => ({ x: name, y: Number(report.rows[0].loss) }))
           .sort((a, b) => a.y - b.y);
         if (!differInRate) assert.deepEqual(summary.series[0].points, bars);
-        assert.equal(/`(.+?)`/.exec(answer?.text ?? '')?.[1], bars[0].x);
+        const winner = differInRate && chosen.length > 2 ? /falls from .*; `(.+?)` is best/ : /`(.+?)`/;
+        assert.equal(winner.exec(answer?.text ?? '')?.[1], bars[0].x);
       });
       fc.assert(property);
     }),

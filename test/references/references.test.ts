@@ -23,7 +23,19 @@ import { assertReference } from './assert-reference.ts';
 import { reportsText } from './report-text.ts';
 
 const MAX_LISTED = 12;
-const LONG = ['closedForm', 'slowReductions', 'enginesDisagree', 'outOfMemory'];
+const LONG = [
+  'closedForm',
+  'slowReductions',
+  'enginesDisagree',
+  'outOfMemory',
+  'networks',
+  'ringScaling',
+  'learningRate',
+  'moreWorkers',
+  'timeToTarget',
+  'stragglers',
+  'epsilon',
+];
 
 function describeReferences(
   subject: string,
@@ -100,7 +112,10 @@ describeReferences('trainings', async (experiment, { places }, source) => {
   return `${formatExplanation(explained, 'trainings.syncline')}\n\n${allFields(explained)}\n`;
 });
 
-describeReferences('results', (experiment) => {
+function reportText(experiment: Experiment): string {
   const run = experiment.search ? searchInThread : runExperiment;
   return reportsText([createReport(experiment, [...run(experiment, builtinCatalog)])]);
-});
+}
+
+describeReferences('results', reportText);
+describeReferences('questions', reportText);

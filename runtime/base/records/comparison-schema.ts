@@ -66,8 +66,9 @@ const trend = v.object({
   flatUpTo: v.exactOptional(trendPoint),
   flatFrom: v.exactOptional(trendPoint),
   extremum: v.exactOptional(trendPoint),
-  proportionalFrom: v.exactOptional(trendPoint),
   exponent: optionalNumber,
+  proportionalFrom: v.exactOptional(trendPoint),
+  proportionalUpTo: v.exactOptional(trendPoint),
   isBestAtEnd: flag,
 });
 

@@ -34,7 +34,7 @@ export function storedComparison({ main, others }: Comparison, study: Study, tre
 }
 
 function storedTrend(trend: Trend): ReportTrend {
-  const { sweep, flatUpTo, flatFrom, extremum, proportionalFrom, exponent, isBestAtEnd } = trend;
+  const { sweep, flatUpTo, flatFrom, extremum, exponent, proportionalFrom, proportionalUpTo, isBestAtEnd } = trend;
   const stored = ({ x, value }: TrendPoint): TrendPoint => ({ x, value });
   return {
     axis: trend.axis.name,
@@ -45,7 +45,9 @@ function storedTrend(trend: Trend): ReportTrend {
     ...(flatUpTo && { flatUpTo: stored(flatUpTo) }),
     ...(flatFrom && { flatFrom: stored(flatFrom) }),
     ...(extremum && { extremum: stored(extremum) }),
-    ...(proportionalFrom && { proportionalFrom: stored(proportionalFrom), exponent }),
+    ...(exponent && { exponent }),
+    ...(proportionalFrom && { proportionalFrom: stored(proportionalFrom) }),
+    ...(proportionalUpTo && { proportionalUpTo: stored(proportionalUpTo) }),
     ...(isBestAtEnd && { isBestAtEnd }),
   };
 }

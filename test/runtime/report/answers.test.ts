@@ -103,11 +103,11 @@ describe('the answer of a training', () => {
           );
           const { rows, answer: { text } = { text: '' } } = createReport(experiment, changed);
           const best = rows.filter((row) => row[metric] === Math.min(...own));
-          assert.equal(/ends with the lowest|reaches .* first,/.test(text), best.length === 1, text);
-          assert.ok(
-            best.length === 3 || text.startsWith(best.map(({ rate }) => `\`rate = ${rate}\``).join(' and ')),
-            text,
-          );
+          const names = best.map(({ rate }) => `\`rate = ${rate}\``);
+          const winner = /(`[^`]+`) (?:ends with the lowest|reaches .* first,|is best)|optimum at (`[^`]+`)/.exec(text);
+          assert.equal(winner?.[1] ?? winner?.[2], best.length === 1 ? names[0] : undefined, text);
+          const ties = [names.join(' and '), names.join(', and stays there up to '), `up to ${names[1]}, then rises`];
+          assert.ok(best.length !== 2 || ties.some((tie) => text.includes(tie)), text);
         }),
         { numRuns: 40 },
       );

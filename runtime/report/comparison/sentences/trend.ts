@@ -69,7 +69,7 @@ function changeText(trend: Trend): string {
   const end = flatFrom && !saturates(flatFrom, trend) ? flatFrom : endOf(sweep);
   const verb = directionWord(trend);
   if (!flatUpTo) {
-    const namesAll = sweep.length <= MAX_ALL_NAMED && shape === 'plain';
+    const namesAll = sweep.length <= MAX_ALL_NAMED && shape === 'plain' && !trend.axis.isCoupled;
     const [from, ...to] = placedValues(namesAll ? sweep : [sweep[0], end], trend);
     return `${verb}${shape === 'linear' ? ' linearly' : ''} from ${from} to ${andList(to)}`;
   }
@@ -95,12 +95,13 @@ const saturates = (flatFrom: SweepPoint, trend: Trend): boolean =>
   trend.standings.criterion.quantity.unit === 'B/s' && changeOver(trend.sweep) > 0 && continues(flatFrom, trend);
 
 function endText(trend: Trend): string {
-  const { shape, sweep, axis, standings, flatFrom, exponent, proportionalFrom } = trend;
+  const { shape, sweep, axis, standings, flatFrom, exponent, proportionalFrom, proportionalUpTo } = trend;
   if (flatFrom) return plateauText(flatFrom, trend);
-  if (exponent && proportionalFrom) {
+  if (exponent) {
     const power = Math.abs(exponent) < 1 ? `sqrt(${axis.name})` : `${axis.name}${Math.abs(exponent) > 1 ? '^2' : ''}`;
-    const start = proportionalFrom === sweep[0] ? '' : ` from ${nameOf(proportionalFrom, standings)} on`;
-    return `, about in proportion to ${quoted(exponent < 0 ? `1/${power}` : power)}${start}`;
+    const start = proportionalFrom ? ` from ${nameOf(proportionalFrom, standings)} on` : '';
+    const end = proportionalUpTo ? ` up to ${nameOf(proportionalUpTo, standings)}` : '';
+    return `, about in proportion to ${quoted(exponent < 0 ? `1/${power}` : power)}${start}${end}`;
   }
   if (shape !== 'logarithmic') return '';
   const rate = Math.abs(changeOver(sweep)) / Math.log2(endOf(sweep).x / sweep[0].x);
@@ -122,10 +123,9 @@ function plateauText(flatFrom: SweepPoint, trend: Trend): string {
 
 /** Names the best setting. A flat end already says that its points are alike. */
 function bestClause(trend: Trend): string {
-  const { sweep, axis, standings, flatUpTo, flatFrom, isBestAtEnd } = trend;
-  if (isBestAtEnd) return `; the best ${quoted(axis.name)} is at the end of its range`;
+  const { sweep, standings, flatUpTo, flatFrom, isBestAtEnd } = trend;
   const winner = standings.field.candidates.length > 0 && winnerOf(standings.rankings[0]);
-  if (winner) return `; ${nameOf(winner, standings)} is best`;
+  if (winner) return `; ${nameOf(winner, standings)} is best${isBestAtEnd ? ', at the end of its range' : ''}`;
   const flatBestEnd = isBetter(sweep[0], endOf(sweep), standings) ? flatUpTo : flatFrom;
   return flatBestEnd ? '' : unclearClause(trend);
 }

@@ -21,6 +21,9 @@ const FLATNESS = 3;
 /** Smaller relative differences hardly show in three digits. */
 const CONSTANT = 0.001;
 
+/** Beside constant values, a larger relative step is not flat. */
+const MIN_JUMP = 0.05;
+
 export function isConstant(sweep: Sweep): boolean {
   const [low, high] = extent(sweep.map(({ value }) => value));
   return areNear(low, high, CONSTANT);
@@ -55,7 +58,8 @@ export function flatEnds(sweep: Sweep, standings: Standings): Shape | undefined 
 function nearStart(sweep: Sweep): Sweep {
   const near = sweep.slice(0, countNear(sweep, changeOver(sweep)));
   const shorter = near.slice(0, -1);
-  return shorter.length > 1 && isConstant(shorter) && !isConstant(near) ? shorter : near;
+  const hasJump = !areNear(near[0].value, endOf(near).value, MIN_JUMP);
+  return shorter.length > 1 && isConstant(shorter) && hasJump ? shorter : near;
 }
 
 /** On a logarithmic scale, which is shifted if the axis has 0 or negative numbers. */

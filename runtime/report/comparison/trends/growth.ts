@@ -1,27 +1,41 @@
 /** Tests whether a sweep is proportional to a power of its axis, or changes at a steady rate. Nothing is fitted. */
 import { extent } from '../../../base/numbers/extent.ts';
-import { areNear, countWithin, endOf, mapSteps, type Sweep } from './sweep.ts';
+import { areNear, changeOver, countWithin, endOf, mapSteps, type Sweep } from './sweep.ts';
 import type { Shape } from './trend.ts';
 
 const EXPONENTS: readonly number[] = [1, -1, 2, -2, 0.5, -0.5];
 
-/** Over a smaller factor of the axis, powers and logarithms look like straight lines. */
+/** Over a smaller factor, powers and logarithms look like straight lines. */
 const MIN_SPAN = 4;
 
 /** Steady rates differ by at most this fraction. */
 const RATE_TOLERANCE = 0.05;
 
-/** The longest end of the sweep over which the value, divided by a power of the axis, stays nearly the same. */
-export function proportionalGrowth(sweep: Sweep, minPoints: number): Shape | undefined {
-  const descending = sweep.filter(({ x }) => x > 0).reverse();
-  for (const exponent of EXPONENTS) {
-    const ratios = descending.map(({ x, value }) => value / x ** exponent);
-    const nPoints = countWithin(ratios, (low, high) => low > 0 && areNear(low, high));
-    const proportionalFrom = descending[nPoints - 1];
-    if (nPoints >= minPoints && endOf(sweep).x >= MIN_SPAN * proportionalFrom.x)
-      return { shape: 'proportional', exponent, proportionalFrom };
-  }
-  return undefined;
+/** Whether the value, divided by a power of the axis, stays nearly the same over the whole sweep. */
+export function proportionalGrowth(sweep: Sweep): Shape | undefined {
+  const exponent = EXPONENTS.find((one) => proportionalStart(sweep, one).length === sweep.length);
+  return exponent === undefined ? undefined : { shape: 'proportional', exponent };
+}
+
+/** The same at one end. Other powers than 1 would also match the bend between a slope and a floor. */
+export function proportionalEnd(sweep: Sweep, minPoints: number): Shape | undefined {
+  const exponent = Math.sign(changeOver(sweep));
+  const tail = proportionalStart(sweep.toReversed(), exponent);
+  if (tail.length >= minPoints) return { shape: 'proportional', exponent, proportionalFrom: endOf(tail) };
+  const head = proportionalStart(sweep, exponent);
+  return head.length >= minPoints ? { shape: 'proportional', exponent, proportionalUpTo: endOf(head) } : undefined;
+}
+
+/** Empty if it is too short to tell. */
+function proportionalStart(sweep: Sweep, exponent: number): Sweep {
+  const ratios = sweep.map(({ x, value }) => (x > 0 ? value / x ** exponent : 0));
+  const start = sweep.slice(
+    0,
+    countWithin(ratios, (low, high) => low > 0 && areNear(low, high)),
+  );
+  if (start.length === 0) return [];
+  const [lowest, highest] = extent(start.map(({ x }) => x));
+  return (highest / lowest) ** Math.min(1, Math.abs(exponent)) >= MIN_SPAN ? start : [];
 }
 
 /** Each unit of the axis, or each doubling, adds the same amount. */

@@ -1,11 +1,13 @@
 /** Decides the shape of a result along one numeric axis. Whether two points differ is left to the verdict. */
+
 import type { TrendShape } from '../../../api/comparison.ts';
+import { extent } from '../../../base/numbers/extent.ts';
 import { compareWithinRounding, equalWithinRounding } from '../../../base/numbers/rounding.ts';
 import type { Standings } from '../compare.ts';
 import { hasCheaperMiss, isComplete, leadersOf, winnerOf } from '../ranking.ts';
 import { varies } from '../verdict.ts';
 import { flatEnds } from './flat-ends.ts';
-import { isEvenlySpaced, proportionalGrowth, steadyGrowth } from './growth.ts';
+import { isEvenlySpaced, proportionalEnd, proportionalGrowth, steadyGrowth } from './growth.ts';
 import type { NumericAxis } from './numeric-axes.ts';
 import {
   areNear,
@@ -42,11 +44,14 @@ export function trendOf(standings: Standings): Trend | undefined {
   const isSetting = field.candidates.length > 0;
   if (!leadersOf(ranking).every(isComplete) || (isSetting && hasCheaperMiss(ranking))) return undefined;
   const sweep = sweepAlong(axis, ranking.entries);
-  const shape = sweep.length >= MIN_POINTS && shapeOf(sweep, axis, standings);
+  if (sweep.length < MIN_POINTS) return undefined;
+  const planned = field.groups[0].map(axis.positionOf);
+  // A failed or unfinished point between the others could have any value.
+  if (planned.filter((x) => x >= sweep[0].x && x <= endOf(sweep).x).length > sweep.length) return undefined;
+  const shape = shapeOf(sweep, axis, standings);
   if (!shape) return undefined;
   const winner = isSetting ? winnerOf(ranking) : undefined;
-  const offsets = winner && field.groups[0].map((point) => axis.positionOf(point) - axis.positionOf(winner.point));
-  const isBestAtEnd = offsets?.every((offset) => offset >= 0) || offsets?.every((offset) => offset <= 0);
+  const isBestAtEnd = winner && extent(planned).includes(axis.positionOf(winner.point));
   return { ...shape, standings, axis, sweep, isBestAtEnd };
 }
 
@@ -77,11 +82,10 @@ function shapeOf(sweep: Sweep, axis: NumericAxis, standings: Standings): Shape |
   // Three random values often lie on a line by chance.
   const minPoints = hasSeeds || standings.caveat ? MIN_POINTS + 1 : MIN_POINTS;
   if (axis.isCoupled || sweep.length < minPoints || (hasSeeds && !hasClearSteps())) return flat ?? { shape: 'plain' };
-  const proportional = proportionalGrowth(sweep, minPoints);
-  if (proportional?.proportionalFrom === sweep[0]) return proportional;
   const steady = steadyGrowth(sweep);
   // A sweep over orders of magnitude asks from where a linear cost matters.
-  return (isEvenlySpaced(sweep) ? (steady ?? flat) : (flat ?? steady)) ?? proportional ?? { shape: 'plain' };
+  const simple = isEvenlySpaced(sweep) ? (steady ?? flat) : (flat ?? steady);
+  return proportionalGrowth(sweep) ?? simple ?? proportionalEnd(sweep, minPoints) ?? { shape: 'plain' };
 }
 
 /** One change of direction, at the best value, or for conditions also at the worst. */

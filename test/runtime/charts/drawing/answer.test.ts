@@ -32,7 +32,7 @@ describe('what a chart says in words', () => {
     [
       'three ranges',
       chart('line', overSize, sizes, { a: [1, 5, 5, 5], b: [2, 1, 1, 3], c: [3, 3, 3, 1] }),
-      '`a` is fastest up to 1 MiB, `b` up to 4 MiB, then `c`.',
+      '`a` is fastest at 1 MiB, `b` up to 4 MiB, then `c`.',
     ],
     [
       'one that is best everywhere',
@@ -95,7 +95,7 @@ describe('what a chart says in words', () => {
           [1, 4],
         ],
       },
-      '`tree` is fastest up to 1 MiB, then `ring`.',
+      '`tree` is fastest at 1 MiB, and `ring` at 2 MiB.',
     ],
     [
       'the best cell of a heatmap',
@@ -152,30 +152,34 @@ describe('sentences about random tables with ties', () => {
           leaders.filter((names) => names.length > 1 && names.includes(name)).length;
         if (text === undefined) return assert.equal(ties(''), xs.length);
         const names = namesIn(text);
-        const shared = namesIn(/then `.` and .*/.exec(text)?.[0] ?? '');
+        const shared = namesIn(/(then|, and) `.` and .*/.exec(text)?.[0] ?? '');
         assert.ok(
           names.every((name) => wins(name) > 0 || shared.includes(name)),
           text,
         );
         if (text.includes('every')) return assert.equal(wins(names[0]), xs.length);
-        if (!text.includes('up to')) {
+        if (!text.includes('n = ')) {
           assert.equal(wins(names[0]), Math.max(...Object.keys(table).map(wins)));
           return assert.deepEqual(
             numbersIn(text),
             [wins(names[0]), xs.length, ties(names[0]), wins(names[1])].filter(Boolean),
           );
         }
-        const ends = numbersIn(text, /(?<=n = )\d/g);
+        const [ranges, tied = ''] = text.split(', with ');
+        const [earlier, last] = ranges.split(', and ');
+        const ends = numbersIn(earlier, /(?<=n = )\d/g);
+        if (last) assert.deepEqual(numbersIn(last), [xs.find((x) => x > Math.max(...ends))]);
         assert.ok(
           xs.every((x, i) => leaders[i].includes(names[ends.filter((end) => end < x).length])),
           text,
         );
-        for (const last of leaders.slice(ends.at(-1)))
+        for (const own of leaders.slice(ends.at(-1)))
           assert.ok(
-            shared.every((name) => last.includes(name)),
+            shared.every((name) => own.includes(name)),
             text,
           );
-        assert.equal(numbersIn(text, /(?<=ties? at )\d/g)[0] ?? 0, ties(''));
+        const places = xs.filter((_, i) => leaders[i].length > 1);
+        assert.deepEqual(numbersIn(tied), places.length > 1 ? [places.length, xs.length] : places);
       }),
       { numRuns: 500 },
     ),

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { settingsLabels } from '../../../../client/history/run-label.ts';
 import { newRun } from '../../../../runtime/host/runs/past-run.ts';
 import { type RunRow, runRows } from '../../../../runtime/host/runs/run-rows.ts';
 import { NO_POINTS } from '../../../../runtime/host/runs/selection/run-points.ts';
@@ -152,6 +153,18 @@ describe('the settings of runs', () => {
     for (const [filter, ids] of Object.entries(expected))
       assert.equal(String(select(rows, filter).rows.map(({ id }) => id)), ids, filter);
     assert.deepEqual(select(rows, 'adam lr>1 rate = 2').unknown, ['rate']);
+  });
+
+  it('name a version by the constants that change only with it', async () => {
+    const study = (beta: number, rate: number): string =>
+      `let beta = ${beta}\nlet rate = ${rate}\n${heavy('beta')}${train('heavy(rate)')}`;
+    const labelsOf = async (...texts: string[]) => [...settingsLabels(await rowsOf(...texts)).values()];
+    assert.deepEqual(await labelsOf(study(0.9, 1), study(0.5, 1), study(0.5, 2)), [
+      'beta 0.9, heavy v1, lr 1',
+      'beta 0.5, heavy v2, lr 1',
+      'beta 0.5, heavy v2, lr 2',
+    ]);
+    assert.deepEqual(await labelsOf(study(0.9, 1), study(0.9, 2)), ['lr 1', 'lr 2']);
   });
 
   it('number the versions of a body by their first run', async () => {

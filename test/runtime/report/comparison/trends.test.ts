@@ -1,0 +1,87 @@
+/** Where sweeps get a shape, and where their criterion is shown. `test/references/questions` has whole sentences. */
+import assert from 'node:assert/strict';
+import { readReport } from '../../../../runtime/base/records/report-schema.ts';
+import { exportedCharts } from '../../../../runtime/charts/files/exported-charts.ts';
+import { tableColumns } from '../../../../runtime/charts/tables/table-columns.ts';
+import { summaryOf } from '../../../../runtime/host/runs/run-summary.ts';
+import { reportOf } from '../report-of.ts';
+
+const timed = (rate: string, pace: string, stop = 'for 10 steps'): string =>
+  `train quadratic([1]) with sgd(${rate}) across workers(2, computeTime: ${pace}) ${stop}`;
+
+const PACES = [timed('0.1', 'k * 1 s'), 'vary k = [1, 2, 4]'];
+
+describe('the shape of a sweep', () => {
+  it('says that the best setting is at an end only if nothing lies beyond it', async () => {
+    const trendWith = async (rates: string) =>
+      (await reportOf('train quadratic([1]) with sgd(lr) for 20 steps', `vary lr = [${rates}]`)).comparison?.trend;
+    assert.equal((await trendWith('0.01, 0.1, 0.3'))?.isBestAtEnd, true);
+    const trend = await trendWith('0.01, 0.1, 0.3, 100');
+    assert.deepEqual([trend?.last.x, trend?.isBestAtEnd], [0.3, undefined]);
+  });
+
+  it('is absent across a diverged point, among overlapping ranges, and beside a winner', async () => {
+    const studies = [
+      [timed('if k == 3 then 1000 else k / 10', '1 s'), 'vary k = 1 .. 5'],
+      [timed('0.5 / k', 'k * 1 s', 'until distance <= 0.011 every 10 steps'), 'vary k = [1, 2, 2.1]'],
+      [timed('lr', 'k * 1 s'), 'vary k = [1, 2, 4]', 'vary lr = [0.1, 0.2]'],
+    ];
+    for (const lines of studies) {
+      const { trend, effects } = (await reportOf(...lines)).comparison ?? assert.fail();
+      assert.equal(trend ?? effects, undefined, lines[0]);
+    }
+  });
+
+  it('does not extend an onset to lower points without a result', async () => {
+    const { answer } = await reportOf(
+      timed('if k == 1 then 1000 else if k < 5 then 0.2 else 0.1', '1 s'),
+      'vary k = 1 .. 5',
+    );
+    assert.match(answer?.text ?? '', /from `k = 2` to `k = 4`, then rises/);
+  });
+
+  it('of sizes is about the bus bandwidth, and keeps the times in its data', async () => {
+    const { answer, comparison } = await reportOf(
+      'allreduce size on ring(2, bandwidth: 1 GB/s, latency: 0.5 s) using ring',
+      'vary size = [1 GB, 19 GB, 99 GB]',
+    );
+    assert.deepEqual([comparison?.trend?.quantity.label, comparison?.trend?.flatFrom?.x], ['busBandwidth', 19e9]);
+    const { code, data } = answer?.sentences?.[0] ?? assert.fail();
+    assert.deepEqual([code, data?.shortest, data?.best, data?.worst], ['time/result', 2, 2, 100]);
+  });
+});
+
+describe('the criterion of a timed training', () => {
+  it('is in the table, and in a chart that moves no page of an export', async () => {
+    const report = await reportOf(...PACES);
+    assert.deepEqual(
+      tableColumns(report).asked.map(({ name }) => name),
+      ['loss', 'wallClock'],
+    );
+    assert.deepEqual(
+      exportedCharts([report, report]).map(({ y }) => y.label),
+      ['loss', 'loss', 'wallClock', 'wallClock'],
+    );
+    assert.equal(JSON.stringify(readReport(report)), JSON.stringify(report));
+  });
+
+  it('is drawn as arrivals, not as total times, if these decide', async () => {
+    const report = await reportOf(timed('k / 10', 'sqrt(k) * 1 s'), 'vary k = [4, 1, 2.25]');
+    const [, chart] = report.charts;
+    assert.ok(chart.kind === 'line');
+    assert.deepEqual(chart.series[0].points, [
+      { x: 1, y: 10 },
+      { x: 2.25, y: 7.5 },
+      { x: 4, y: 6 },
+    ]);
+    assert.equal(JSON.stringify(readReport(report)), JSON.stringify(report));
+  });
+
+  it('is once in the summary of its run', async () => {
+    const rivals = await reportOf(timed('0.1', 'pace'), 'vary (name, pace) = [("a", 1 s), ("b", 3 s)]');
+    assert.equal(summaryOf(rivals).criterion, 'wallClock 10 s to 30 s');
+    assert.equal(summaryOf(await reportOf(timed('0.1', '2 s'))).criterion, 'wallClock 20 s');
+    const { criterion, finding } = summaryOf(await reportOf(...PACES));
+    assert.deepEqual([criterion, finding], [undefined, 'total time: 10 s to 40 s']);
+  });
+});
