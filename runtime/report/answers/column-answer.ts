@@ -6,7 +6,6 @@ import { shownUnit } from '../../base/units/format.ts';
 import { groupLabel } from '../../charts/drawing/drawn-axes.ts';
 import { separates } from '../comparison/compare.ts';
 import { compareBy, figureIn } from '../comparison/of-chart.ts';
-import { subjectOf } from '../comparison/sentences/describe.ts';
 import { withCaveat } from '../comparison/sentences/phrases.ts';
 import { directionWord } from '../comparison/sentences/trend.ts';
 import { quantityOf, type Study } from '../comparison/study.ts';
@@ -41,6 +40,6 @@ export function columnAnswer({ model, question }: DescribedChart, study: Study):
   const [first] = trend.sweep;
   const end = trend.flatFrom ?? endOf(trend.sweep);
   const text = `The ${y.label} ${directionWord(trend)} from ${placed(first)} to ${placed(end)}${trend.flatFrom ? ' and above' : ''}.`;
-  const data = { quantity: y.label, from: first.value, to: end.value, subject: subjectOf(main) };
+  const data = { quantity: y.label, from: first.value, to: end.value };
   return { trend, statement: withCaveat(answerNote('chart/trend', text, data), main.caveat) };
 }

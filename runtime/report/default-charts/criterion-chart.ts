@@ -1,24 +1,22 @@
 /** The default chart of the quantity that decides a sweep, for operations whose other default charts do not show it over an axis. */
+
 import type { ChartModel, ChartPoint, ChartSeries, ReportColumn } from '../../api/report.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { byX, scaleFor } from '../../charts/build/series.ts';
+import { scaleFor } from '../../charts/build/series.ts';
 import { axesAt } from '../chart-groups.ts';
 import type { Standings } from '../comparison/compare.ts';
 import { type Entry, isComplete } from '../comparison/ranking.ts';
 import { commonLevel, criterionText } from '../comparison/sentences/phrases.ts';
 import type { Study } from '../comparison/study.ts';
+import { numericAxis } from '../comparison/trends/numeric-axes.ts';
 import { earliestOf } from '../comparison/verdict.ts';
+import { incompleteRuns } from '../incomplete-runs.ts';
 import { couplingOf } from './coupled-axes.ts';
 import { MOST_LINES } from './draws-courses.ts';
 import { chartOverAxes, isScale, mainAxis } from './over-axes.ts';
 
 /** At most one chart. It follows `earlier`, so that those keep their numbers. */
 export function criterionCharts(standings: Standings, earlier: readonly ChartModel[], study: Study): ChartModel[] {
-  const { form } = standings.criterion;
-  return chartsOf(standings, earlier, study).map((chart) => ({ ...chart, criterion: form }));
-}
-
-function chartsOf(standings: Standings, earlier: readonly ChartModel[], study: Study): readonly ChartModel[] {
   const { experiment, results } = study;
   const { form, quantity } = standings.criterion;
   const axis = mainAxis(experiment, results);
@@ -31,53 +29,71 @@ function chartsOf(standings: Standings, earlier: readonly ChartModel[], study: S
   );
   // Among a few named candidates, curves and stacked bars already show who leads.
   if (!isNumeric && overAxes.length === 0) return [];
-  if (form === 'arrival') return isNumeric ? arrivalCharts(axis, entries.filter(isComplete), standings, study) : [];
+  const arrivals = form === 'arrival' && isNumeric ? arrivalCharts(axis, entries, standings, study) : [];
+  // Curves show arrivals better than the totals of their runs do.
+  if (arrivals.length > 0 || (form === 'arrival' && overAxes.length === 0)) return arrivals;
   const isDrawn = overAxes.some((chart) => (chart.kind === 'heatmap' ? chart.value : chart.y).label === quantity.label);
-  return isDrawn ? [] : chartOverAxes({ name: quantity.label, unit: quantity.unit }, experiment, results);
+  const charts = isDrawn ? [] : chartOverAxes({ name: quantity.label, unit: quantity.unit }, experiment, results);
+  return charts.map((chart) => ({ ...chart, criterion: form === 'arrival' ? 'total' : form }));
 }
 
-/** Arrivals are no column, so their points come from the comparison. Those at different levels do not belong on one line. */
+/** Arrivals are no column, so their points come from the comparison. Arrivals at different levels do not belong on one line. */
 function arrivalCharts(
   axis: ReportColumn,
   entries: readonly Entry[],
   standings: Standings,
   study: Study,
 ): ChartModel[] {
-  const { grid, describePoint } = study.results;
+  const { experiment, results } = study;
+  const { grid } = results;
+  const { criterion, field } = standings;
   const level = commonLevel(standings);
-  const along = [axis.name, ...couplingOf(axis.name, study.experiment, study.results).following];
-  const others = [...standings.field.candidates, ...standings.field.conditions].filter((name) => !along.includes(name));
-  const keyOf = grid.keyBy(others);
-  const lines = [
-    ...groupBy(
-      entries.toSorted((a, b) => a.point - b.point),
-      ({ point }) => keyOf(point),
-    ).values(),
-  ];
+  const along = [axis.name, ...couplingOf(axis.name, experiment, results).following];
+  const others = [...field.candidates, ...field.conditions].filter((name) => !along.includes(name));
+  const lines = [...groupBy(field.groups.flat(), grid.keyBy(others)).values()];
   if (level === undefined || lines.length > MOST_LINES) return [];
-  const label = criterionText(standings.criterion, level);
+
+  const arrivals = new Map(entries.filter(isComplete).map(({ point, score }) => [point, score]));
   const hasRanges = entries.some(({ score }) => earliestOf(score) !== undefined);
-  const pointOf = ({ point, score }: Entry): ChartPoint => ({
-    x: Number(grid.valueAt(point, axis.name)),
-    y: score.value,
-    ...(hasRanges && { low: earliestOf(score) ?? score.value, high: score.value }),
-  });
+  const { positionOf } = numericAxis(axis.name, results);
+  function marksOf(line: readonly number[]): ChartPoint[] {
+    const points = line.toSorted((a, b) => positionOf(a) - positionOf(b));
+    return points.flatMap((point, i) => {
+      const score = arrivals.get(point);
+      if (!score) return [];
+      return {
+        x: positionOf(point),
+        y: score.value,
+        ...(hasRanges && { low: earliestOf(score) ?? score.value, high: score.value }),
+        ...(i > 0 && !arrivals.has(points[i - 1]) && { followsGap: true as const }),
+      };
+    });
+  }
+
+  const label = criterionText(criterion, level);
   const series = lines.map(
     (line): ChartSeries => ({
-      name: describePoint(line[0].point, new Set(others)) || label,
-      points: line.map(pointOf).sort(byX),
-      ...axesAt(grid, line[0].point, others),
+      name: results.describePoint(line[0], new Set(others)) || label,
+      points: marksOf(line),
+      ...axesAt(grid, line[0], others),
     }),
   );
+  const hasStalled = entries.some(({ score }) => score.shortfall === 'stalled');
+  const caption = [
+    ...(hasRanges ? ['Points are upper bounds; each range begins at the earliest possible arrival.'] : []),
+    ...(hasStalled ? ['Points with less than half of the best improvement are left out.'] : []),
+  ].join(' ');
   return [
     {
       kind: 'line',
       title: `${label} over ${axis.name}`,
       x: { label: axis.name, unit: axis.unit, scale: scaleFor(grid.valuesOf(axis.name).map(Number)) },
-      y: { label, unit: standings.criterion.quantity.unit, scale: scaleFor(entries.map(({ score }) => score.value)) },
+      y: { label, unit: criterion.quantity.unit, scale: scaleFor([...arrivals.values()].map(({ value }) => value)) },
       series,
-      ...(hasRanges && { caption: 'Points are upper bounds; each range begins at the earliest possible arrival.' }),
+      ...(caption && { caption }),
+      ...incompleteRuns(field.groups.flat(), results),
       isDefault: true,
+      criterion: 'arrival',
     },
   ];
 }

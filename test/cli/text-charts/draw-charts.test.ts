@@ -20,7 +20,7 @@ describe('charts as text', () => {
   it('lines start and end at their first and last value, and have a letter each', () => {
     const rows = drawn(line, { ...plain, width: 80 }).split('\n');
     assert.equal(rows[0], 'Time');
-    assert.equal(rows[1], 'ring is fastest up to n = 2, then tree, with a tie at 1 of 5 values.');
+    assert.equal(rows[1], 'ring is fastest up to n = 2, then tree, with a tie at n = 2.');
     assert.equal(rows[2], '  time [s]');
     // The first row has the highest value: the end of the first line and the start of the second.
     assert.match(rows[3], /^4 ┤b.*a$/);

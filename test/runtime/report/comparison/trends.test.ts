@@ -66,9 +66,9 @@ describe('the criterion of a timed training', () => {
   });
 
   it('is drawn as arrivals, not as total times, if these decide', async () => {
-    const report = await reportOf(timed('k / 10', 'sqrt(k) * 1 s'), 'vary k = [4, 1, 2.25]');
+    const report = await reportOf(timed('k / 10', 'sqrt(k) * 1 s'), 'vary k = [4, 1, 2.25, 1e4]');
     const [, chart] = report.charts;
-    assert.ok(chart.kind === 'line');
+    assert.ok(chart.kind === 'line' && chart.incomplete);
     assert.deepEqual(chart.series[0].points, [
       { x: 1, y: 10 },
       { x: 2.25, y: 7.5 },
