@@ -121,13 +121,14 @@ function plateauText(flatFrom: SweepPoint, trend: Trend): string {
   return `; ${nameOf(last, standings)} ${verb} another ${relativeGap(flatFrom.value, last.value)}`;
 }
 
-/** Names the best setting. A flat end already says that its points are alike. */
+/** Names the best setting, or the points that may be best, unless a flat end has all of them. */
 function bestClause(trend: Trend): string {
   const { sweep, standings, flatUpTo, flatFrom, isBestAtEnd } = trend;
   const winner = standings.field.candidates.length > 0 && winnerOf(standings.rankings[0]);
   if (winner) return `; ${nameOf(winner, standings)} is best${isBestAtEnd ? ', at the end of its range' : ''}`;
-  const flatBestEnd = isBetter(sweep[0], endOf(sweep), standings) ? flatUpTo : flatFrom;
-  return flatBestEnd ? '' : unclearClause(trend);
+  const flat = sweep.filter(({ x }) => (flatUpTo && x <= flatUpTo.x) || (flatFrom && x >= flatFrom.x));
+  const flatPoints = new Set(flat.map(({ point }) => point));
+  return leadersOf(standings.rankings[0]).every(({ point }) => flatPoints.has(point)) ? '' : unclearClause(trend);
 }
 
 function unclearClause({ standings }: Trend): string {

@@ -77,6 +77,14 @@ describe('the criterion of a timed training', () => {
     assert.equal(JSON.stringify(readReport(report)), JSON.stringify(report));
   });
 
+  it('is not a time that the file has set', async () => {
+    const { comparison } = await reportOf(timed('1', '1 s', 'for budget'), 'vary budget = [2 s, 4 s, 8 s]');
+    assert.deepEqual(
+      comparison?.criteria.map(({ form }) => form),
+      ['final'],
+    );
+  });
+
   it('is once in the summary of its run', async () => {
     const rivals = await reportOf(timed('0.1', 'pace'), 'vary (name, pace) = [("a", 1 s), ("b", 3 s)]');
     assert.equal(summaryOf(rivals).criterion, 'wallClock 10 s to 30 s');
