@@ -35,7 +35,10 @@ export function summaryOf(report: ExperimentReport | null): RunSummary {
 function criterionRange(report: ExperimentReport, mainName: string | undefined): string | undefined {
   if (report.searches) return undefined;
   const isSingle = report.progress.total === (report.progress.seeds ?? 1);
-  const name = [...decidingColumns(report), ...(isSingle ? ['wallClock'] : [])].find((one) => one !== mainName);
+  const isTimed = Number(report.rows[0]?.wallClock) > 0;
+  const name = [...decidingColumns(report), ...(isSingle && isTimed ? ['wallClock'] : [])].find(
+    (one) => one !== mainName,
+  );
   const metric = rangeOfColumn(report, name);
   return metric && metricText({ metric });
 }
