@@ -62,7 +62,9 @@ function describeReferences(
 }
 
 const shortened = (items: readonly unknown[]): readonly unknown[] =>
-  items.length > MAX_LISTED ? [...items.slice(0, MAX_LISTED - 1), `${items.length - MAX_LISTED} more`, items.at(-1)] : items;
+  items.length > MAX_LISTED
+    ? [...items.slice(0, MAX_LISTED - 1), `${items.length - MAX_LISTED} more`, items.at(-1)]
+    : items;
 
 /** Every field of the JSON format, with six digits. A line has one field, or one object of a list. */
 function allFields({ points, ...head }: ExplainedPoints | ExplainedTrainings): string {
