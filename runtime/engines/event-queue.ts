@@ -12,6 +12,9 @@ interface Events {
   transfers: Int32Array;
 }
 
+const NO_TIMES = new Float64Array(0);
+const NO_TRANSFERS = new Int32Array(0);
+
 /** The arrays are doubled when they are full. */
 export class EventQueue {
   /** V8 discards optimized code if a collection finds no instance of its class. */
@@ -87,7 +90,11 @@ export class EventQueue {
 }
 
 function newEvents(capacity: number): Events {
-  return { times: new Float64Array(capacity), transfers: new Int32Array(capacity) };
+  const events = { times: NO_TIMES, transfers: NO_TRANSFERS };
+  // V8 would otherwise treat the fields as constants, and discard all code that reads them when a queue first grows.
+  events.times = new Float64Array(capacity);
+  events.transfers = new Int32Array(capacity);
+  return events;
 }
 
 function grow(events: Events): void {

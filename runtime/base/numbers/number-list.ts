@@ -23,6 +23,9 @@ export class NumberList {
   /** Lowest first. */
   sort(): void {
     const { items, length } = this;
+    let nSorted = 1;
+    while (nSorted < length && items[nSorted - 1] <= items[nSorted]) nSorted++;
+    if (nSorted >= length) return;
     if (length > SHORT) items.subarray(0, length).sort();
     else sortFew(items, length);
   }

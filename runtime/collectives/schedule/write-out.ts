@@ -12,7 +12,8 @@ const COLUMNS = ['step', 'src', 'dst', 'chunk', 'count', 'op', 'path'] as const;
 export function writeOut(schedule: Schedule, nTransfers = countTransfers(schedule)): Transfers {
   const column = () => new Int32Array(nTransfers);
   const list = {
-    nTransfers,
+    // A count that V8 stores as a double would spread to other fields, and discard the optimized code of the engines.
+    nTransfers: nTransfers | 0,
     step: column(),
     src: column(),
     dst: column(),

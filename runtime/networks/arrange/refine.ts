@@ -95,7 +95,8 @@ function refine({ vertices, placeOf, cellOf, size }: Partition, neighbours: Neig
     const from = queue[next];
     isQueued[from] = 0;
     const reached: number[] = [];
-    for (const vertex of vertices.slice(from, from + size[from])) {
+    for (let place = from; place < from + size[from]; place++) {
+      const vertex = vertices[place];
       for (let i = start[vertex]; i < start[vertex + 1]; i++) {
         if (sums[ends[i]] === 0) reached.push(ends[i]);
         sums[ends[i]] += mark[i];
@@ -200,5 +201,5 @@ function scattered(n: number): number {
   return ((x ^ (x >>> 16)) >>> 0) + 1;
 }
 
-const mixed = (trace: number, ...values: readonly number[]): number =>
-  values.reduce((sum, value) => scattered(Math.imul(sum, 31) + (value % 0x7fffffff)), trace);
+const mixOne = (trace: number, value: number): number => scattered(Math.imul(trace, 31) + (value % 0x7fffffff));
+const mixed = (trace: number, a: number, b: number, c: number): number => mixOne(mixOne(mixOne(trace, a), b), c);

@@ -21,13 +21,16 @@ const known = new WeakMap<Network, Reach>();
 export function reachOf(network: Network): Reach {
   const before = known.get(network);
   if (before) return before;
-  const reach = search(network);
+  const { shape, to, latency, outStart, outLinks } = network;
+  const reach = search({ to, latency, outStart, outLinks }, shape.nRanks | 0);
   known.set(network, reach);
   return reach;
 }
 
-function search(network: Network): Reach {
-  const { nRanks } = network.shape;
+/** Networks differ in their fields and in how V8 stores their counts, and it would optimize the search again for each. */
+type Links = Pick<Network, 'to' | 'latency' | 'outStart' | 'outLinks'>;
+
+function search(links: Links, nRanks: number): Reach {
   const zeros = () => new Float64Array(nRanks);
   const reach = { toAll: zeros(), fromAll: zeros(), toNext: zeros(), fromNext: zeros() };
   if (nRanks < 2) return reach;
@@ -36,7 +39,7 @@ function search(network: Network): Reach {
   let farthest = 0;
   for (let nth = 0; nth < (areAll ? nRanks : SOURCES_OF_LARGE); nth++) {
     const source = areAll ? nth : farthest;
-    const times = timesFrom(network, source);
+    const times = timesFrom(links, source);
     let nearest = Number.POSITIVE_INFINITY;
     for (let rank = 0; rank < nRanks; rank++) {
       if (rank === source) continue;
@@ -52,8 +55,8 @@ function search(network: Network): Reach {
 }
 
 /** s, minimum latency from `source` to each vertex; infinite if there is no path. */
-function timesFrom({ shape, to, latency, outStart, outLinks }: Network, source: number): Float64Array {
-  const times = new Float64Array(shape.nRanks + shape.nSwitches).fill(Number.POSITIVE_INFINITY);
+function timesFrom({ to, latency, outStart, outLinks }: Links, source: number): Float64Array {
+  const times = new Float64Array(outStart.length - 1).fill(Number.POSITIVE_INFINITY);
   const isWaiting = new Uint8Array(times.length);
   times[source] = 0;
   // A vertex is queued again if a shorter path to it is found. This is rare in networks with few types of cables.
