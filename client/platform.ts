@@ -127,6 +127,8 @@ export interface PlannedRun {
   readonly plugins: readonly PluginRef[];
   /** Whether the plan was stored, so that its PyTorch model may have changed since. */
   readonly isStored?: boolean;
+  /** The estimated time on one core, if it is known. */
+  readonly estimatedSeconds?: number;
   /** Where the statements of its bodies are in the text that was run. */
   readonly bodies?: readonly BodyPlaces[];
 }

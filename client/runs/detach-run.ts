@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import type { SynclineLanguage } from '../language-client.ts';
 import type { ProjectRuns } from '../platform.ts';
+import { estimateOf } from './estimate-of.ts';
 import { outliveNotice } from './outlive-notice.ts';
 import type { WindowRun } from './show-run.ts';
 
@@ -27,12 +28,11 @@ export async function detachRun(
   run: PastRun,
   { context, language, projects }: DetachServices,
 ): Promise<boolean> {
-  const { uri, planned, quick, isLive, continued } = request;
+  const { planned, quick, isLive, continued } = request;
   if (!projects || quick || isLive || continued || !mayOutliveWindow()) return false;
-  const experiment = planned.plan.experiments.find(({ name }) => name === request.experiment);
   try {
-    const seconds = await language.ask<number | null>('syncline/estimate', { uri: String(uri), experiment });
-    if ((seconds !== null && seconds < SHORT) || !(await projects.start(run, { planned }))) return false;
+    const seconds = await estimateOf(request, language);
+    if ((seconds !== undefined && seconds < SHORT) || !(await projects.start(run, { planned }))) return false;
   } catch (error) {
     console.error(`the run ends with its window: ${(error as Error).message}`);
     return false;

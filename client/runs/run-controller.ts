@@ -264,6 +264,7 @@ function track(
   const { version } = context.extension.packageJSON;
   const { entry, ended, keep } = showRun(request, started, {
     projects: state.projects,
+    language: state.language,
     isDetached,
     version,
     platform,

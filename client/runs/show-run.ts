@@ -9,9 +9,10 @@ import { newRun, type PastRun, secondsAt } from '../../runtime/host/runs/past-ru
 import { summaryOf } from '../../runtime/host/runs/run-summary.ts';
 import { baseName } from '../base-name.ts';
 import type { RunStore } from '../history/run-store.ts';
-import type { PlanReply, QuickRun } from '../language-client.ts';
+import type { PlanReply, QuickRun, SynclineLanguage } from '../language-client.ts';
 import type { ResultsView } from '../messages.ts';
 import type { Platform, ProjectRuns, Recording } from '../platform.ts';
+import { estimateOf } from './estimate-of.ts';
 import { asJudged, type Entry, optionsOf, withChanges } from './results.ts';
 import { storedRequest } from './run-continue.ts';
 import { showRunProgress } from './run-progress.ts';
@@ -45,6 +46,7 @@ export interface RunServices {
   /** The version of the extension. */
   readonly version: string;
   readonly platform: Platform;
+  readonly language: SynclineLanguage;
   readonly history: RunStore;
   readonly texts: RunTexts;
   readonly projects: ProjectRuns | undefined;
@@ -105,10 +107,14 @@ export function showRun(request: WindowRun, run: PastRun, services: RunServices)
   let following: Promise<PastRun | undefined> | undefined;
   const start: RunSessionOptions['start'] = async (onText, signal, onUnderway, onStop) => {
     if (followed || files) onStop((key) => projects?.stopPoint(id, key));
-    if (!followed)
+    if (!followed) {
+      const estimatedSeconds = continued
+        ? undefined
+        : await estimateOf(request, services.language).catch(() => undefined);
       return platform
-        .run(ran, onText, signal, onUnderway, onStop, recording)
+        .run({ ...ran, estimatedSeconds }, onText, signal, onUnderway, onStop, recording)
         .finally(() => addNote(recording.measured));
+    }
     following = followed.follow(id, { onText, onUnderway });
     const last = await following;
     if (!last) throw new Error('the run is no longer in this folder');

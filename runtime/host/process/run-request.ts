@@ -17,6 +17,8 @@ export interface RunRequest {
   readonly jobs?: number;
   /** Number of cores for the gradients of a single run; as many as workers if absent. */
   readonly cores?: number;
+  /** The estimated time on one core. A short experiment starts without worker threads. */
+  readonly estimatedSeconds?: number;
   /** Plugins whose kinds the plan uses. */
   readonly plugins?: readonly PluginRef[];
   /** Time limit for a single call of a plugin in s, instead of the configured one. */
@@ -48,6 +50,7 @@ const requestSchema = v.object({
   seed: v.optional(v.number()),
   jobs: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1)), 1),
   cores: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(1))),
+  estimatedSeconds: v.exactOptional(v.number()),
   plugins: v.optional(
     v.array(v.object({ module: v.string(), from: v.string(), timeoutSeconds: v.exactOptional(v.number()) })),
     [],

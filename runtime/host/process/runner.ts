@@ -22,6 +22,7 @@ import { runInThread } from '../threads/run-in-thread.ts';
 import { runOnWorkers } from '../threads/run-on-workers.ts';
 import { searchOnWorkers } from '../threads/search-on-workers.ts';
 import { sendProgress, useStopFile } from '../threads/send-progress.ts';
+import { SHORT_SECONDS, startInThread } from '../threads/start-in-thread.ts';
 import { loggingInputs, useInputLog } from '../torch/input-log.ts';
 import { connectTorch } from '../torch/torch-link.ts';
 import { answerStream } from './answer-stream.ts';
@@ -64,7 +65,20 @@ async function main(): Promise<number> {
 }
 
 async function* linesOf(
-  { experiment, seed, jobs, cores = jobs, plugins: refs, callSeconds, asFinished, shard, finished, torch }: ReadRequest,
+  {
+    experiment,
+    seed,
+    jobs,
+    cores = jobs,
+    plugins: refs,
+    callSeconds,
+    asFinished,
+    shard,
+    finished,
+    torch,
+    earlierAttempt,
+    estimatedSeconds = Infinity,
+  }: ReadRequest,
   runPoint: PointRunner,
   gradients: GradientThreadsOptions,
   store: OpenStore | undefined,
@@ -78,18 +92,29 @@ async function* linesOf(
     return;
   }
   const nWorkers = torch ? jobs : Math.min(jobs, countRuns(experiment));
-  if (nWorkers <= 1 && !plugins && finished === undefined) {
+  function inThread(onWrite?: (lines: string) => void): AsyncIterable<string> {
     // This thread uses one of the cores.
     gradients.cores[0] = cores - 1;
-    yield* runInThread(experiment, { seed, runPoint, store, shard, asFinished, write: (text) => answers.write(text) });
-    return;
+    const write = (lines: string): void => {
+      onWrite?.(lines);
+      answers.write(lines);
+    };
+    return runInThread(experiment, { seed, runPoint, store, shard, asFinished, write });
   }
-  const workerPath = besideThisFile('worker');
-  const ofStore = store && { store: store.ofRun, keep: store.keep };
-  yield* runOnWorkers(experiment, {
-    ...{ seed, jobs: Math.max(1, nWorkers), workerPath, plugins, asFinished, shard, finished, gradients, torch },
-    ...ofStore,
-  });
+  function onWorkers(earlierRecords?: string): AsyncIterable<string> {
+    gradients.cores[0] = jobs;
+    if (earlierRecords) useEarlierAttempt(earlierRecords);
+    const workerPath = besideThisFile('worker');
+    return runOnWorkers(experiment, {
+      ...{ seed, jobs: Math.max(1, nWorkers), workerPath, plugins, asFinished, shard, finished, gradients, torch },
+      ...(store && { store: store.ofRun, keep: store.keep }),
+    });
+  }
+  const isShort = estimatedSeconds < SHORT_SECONDS && !torch && !shard && !earlierAttempt;
+  if (plugins || finished !== undefined) yield* onWorkers();
+  else if (nWorkers <= 1) yield* inThread();
+  else if (isShort) yield* startInThread({ nRuns: countRuns(experiment), clock: performance, inThread, onWorkers });
+  else yield* onWorkers();
 }
 
 /** 0 for experiments that are too small for workers. */

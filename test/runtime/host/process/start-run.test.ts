@@ -185,3 +185,11 @@ describe('the progress of long trainings in another process', () => {
     });
   }
 });
+
+describe('a request with a short estimate', () => {
+  itLong('gives the records of one thread, also if the estimate is wrong', async () => {
+    const sizes = [90, 0, 91, 92, 93, 94, 95, 96, 97, 98, 99];
+    const request = requestOf({ ...SWEEP, axes: [numbersAxis('n', sizes)] });
+    assert.deepEqual(await run({ ...request, jobs: 2, estimatedSeconds: 0 }), await run(request));
+  });
+});

@@ -1,0 +1,10 @@
+/** Asks the language server how long a run takes on one core. */
+import type { SynclineLanguage } from '../language-client.ts';
+import type { WindowRun } from './show-run.ts';
+
+/** In s; `undefined` if it is unknown. */
+export async function estimateOf(request: WindowRun, language: SynclineLanguage): Promise<number | undefined> {
+  const experiment = request.planned.plan.experiments.find(({ name }) => name === request.experiment);
+  const seconds = await language.ask<number | null>('syncline/estimate', { uri: String(request.uri), experiment });
+  return seconds ?? undefined;
+}
