@@ -87,6 +87,29 @@ experiment overlapped {
     await own.context().close();
   });
 
+  it('trains a compiled loss to the same value as the tape', async () => {
+    const own = await openPlayground();
+    await writeInPlayground(
+      own,
+      `problem fit(onTape: count) {
+  state w = normal(4, 3)
+  loss = mean((tanh(features(iris, 8) @ w) - oneHot(labels(iris, 8), 3)) ^ 2)
+  if onTape == 1 { require loss >= 0 "a condition on the weights keeps the loss on the tape" }
+}
+experiment both {
+  train fit(onTape) with sgd(0.05) for 1000 steps
+  vary onTape = [0, 1]
+  expect 1e30 * (loss - loss[onTape: 1]) == 0
+}`,
+    );
+    await own.locator('.lenses button', { hasText: 'Run (2 points)' }).click();
+    await own
+      .frameLocator('iframe[title=Results]')
+      .locator('.sentence', { hasText: '2 points, 1 of 1 claim' })
+      .waitFor();
+    await own.context().close();
+  });
+
   it('marks an error, explains it, and completes a name', async () => {
     await page.locator('.cm-line', { hasText: 'topology pod' }).click();
     await page.keyboard.press('Control+End');

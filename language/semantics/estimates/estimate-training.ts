@@ -134,7 +134,8 @@ function expectedSteps(
 }
 
 function stepSeconds(facts: ProblemFacts, optimizer: OptimizerFacts | undefined, team: Team, nSteps: number): number {
-  const { dimension, layers, role, gradientWork = dimension } = facts;
+  const { dimension, layers, role } = facts;
+  const gradientWork = facts.estimatedGradientWork ?? facts.gradientWork ?? dimension;
   const { stepWork, roundLength, reductions, talks = 'server' } = optimizer ?? {};
   const ofMessages = team.aggregationWork?.(dimension, layers) ?? 0;
   if (team.isAsynchronous && roundLength) {
