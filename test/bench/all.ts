@@ -24,6 +24,8 @@ const FILES = [
   'vscode.ts',
   'commands.ts',
   'sweeps.ts',
+  'short-runs.ts',
+  'collectives.ts',
   'large.ts',
   'large-schedules.ts',
   'quick-runs.ts',
@@ -50,7 +52,16 @@ const FILES = [
 ];
 
 /** The files that have goals. */
-const WITH_GOALS = ['studies.ts', 'commands.ts', 'sweeps.ts', 'keystrokes.ts', 'large-projects.ts', 'vscode.ts'];
+const WITH_GOALS = [
+  'studies.ts',
+  'commands.ts',
+  'sweeps.ts',
+  'short-runs.ts',
+  'collectives.ts',
+  'keystrokes.ts',
+  'large-projects.ts',
+  'vscode.ts',
+];
 /** The files that `docs/evidence/speed.md` quotes. */
 const FIGURES = [
   ...WITH_GOALS,

@@ -24,15 +24,27 @@ const CACHE = path.resolve('out/bench-cache');
 /** All points are computed. `data` is a folder with the files that the text reads. */
 export function costOf(text: string, command: readonly string[] = ['run'], data?: string): CommandCost {
   const folder = mkdtempSync(path.join(tmpdir(), 'command-cost-'));
-  const [file, reporter, usage] = ['study.syncline', 'reporter.cjs', 'usage'].map((name) => path.join(folder, name));
+  const file = path.join(folder, 'study.syncline');
   try {
     rmSync(rootOf(CACHE), { recursive: true, force: true });
     if (data) cpSync(data, folder, { recursive: true });
     writeFileSync(file, text);
+    return costOfNode(['dist/cli.cjs', ...command, file]);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** `input` is the standard input of the program. */
+export function costOfNode(args: readonly string[], input?: string): CommandCost {
+  const folder = mkdtempSync(path.join(tmpdir(), 'node-cost-'));
+  const reporter = path.join(folder, 'reporter.cjs');
+  const usage = path.join(folder, 'usage');
+  try {
     writeFileSync(reporter, REPORTER);
     const options = `--require ${JSON.stringify(reporter)}`;
     const env = { ...process.env, SYNCLINE_CACHE: CACHE, USAGE: usage, NODE_OPTIONS: options };
-    execFileSync(process.execPath, ['dist/cli.cjs', ...command, file], { env, stdio: 'pipe' });
+    execFileSync(process.execPath, args, { env, input, stdio: 'pipe' });
     const processes = readFileSync(usage, 'utf8')
       .trim()
       .split('\n')
