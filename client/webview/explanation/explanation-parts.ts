@@ -1,11 +1,13 @@
 /** The parts that the explanations of collectives and trainings share: sentences, bar charts and folds. */
-import type { SourceLine } from '../../../runtime/api/explanation.ts';
 import type { ChangeBar } from '../../../runtime/report/explanation/change-bars.ts';
 import { element, withBoldNames } from '../element.ts';
 import { keepUnits } from '../keep-units.ts';
 
 /** Replaces the label of a bar with a control, and adds a line below the bar. */
-export type BarControls<Bar> = (bar: Bar, label: string) => { readonly name: HTMLElement; readonly footer: HTMLElement } | undefined;
+export type BarControls<Bar> = (
+  bar: Bar,
+  label: string,
+) => { readonly name: HTMLElement; readonly footer: HTMLElement } | undefined;
 
 /** Names are in backticks. */
 export const paragraph = (text: string, className?: string): HTMLElement =>
@@ -15,7 +17,12 @@ export const folded = (title: string, ...content: readonly HTMLElement[]): HTMLD
   element('details', { class: 'explanation-fold' }, element('summary', {}, title), ...content);
 
 /** `longest` is the value of a bar at full width. */
-export function barList<Bar extends ChangeBar>(title: string, bars: readonly Bar[], longest: number, controlsOf?: BarControls<Bar>): HTMLElement {
+export function barList<Bar extends ChangeBar>(
+  title: string,
+  bars: readonly Bar[],
+  longest: number,
+  controlsOf?: BarControls<Bar>,
+): HTMLElement {
   const items = bars.map((bar) => barItem(bar, longest, controlsOf));
   const caption = title && element('figcaption', { class: 'detail' }, title);
   return element('figure', { class: 'changes' }, caption, element('ul', {}, ...items));

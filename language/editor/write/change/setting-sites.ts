@@ -1,10 +1,10 @@
 /** Finds the expressions from which one setting of a training's point gets its value. */
 import type { AstNode } from 'langium';
 import type { Catalog, Param, ParamValue } from '../../../../runtime/api/descriptor.ts';
-import { rowsOf } from '../../../../runtime/base/expr/axis-values.ts';
 import type { KindValue } from '../../../../runtime/api/expr.ts';
 import type { TrainSpec } from '../../../../runtime/api/run.ts';
 import type { LinkEdit, SettingEdit, SettingPath } from '../../../../runtime/api/training-explanation.ts';
+import { rowsOf } from '../../../../runtime/base/expr/axis-values.ts';
 import { parseQuantity } from '../../../../runtime/base/units/quantity.ts';
 import { descriptorOf } from '../../../../runtime/bodies/kind-of-value.ts';
 import * as ast from '../../../generated/ast.ts';
@@ -15,8 +15,8 @@ import { calleeName } from '../../../semantics/expectation.ts';
 import { calledAxis, cellNode } from '../../../semantics/lines/axis-items.ts';
 import { declarationsNamed } from '../../../semantics/names/declaration-index.ts';
 import { referredName } from '../../../semantics/names/referred-name.ts';
-import { type Origin, originsOf } from '../../../semantics/values/origins.ts';
 import { argumentsOf } from '../../../semantics/usage/written-calls.ts';
+import { type Origin, originsOf } from '../../../semantics/values/origins.ts';
 
 /** `spec` must come from the plan of this syntax tree. */
 export interface WrittenPoint {

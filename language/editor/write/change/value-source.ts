@@ -1,11 +1,11 @@
 /** Writes the value of an argument as source text. */
 
 import type { Catalog, Param, ParamValue } from '../../../../runtime/api/descriptor.ts';
+import { unitOfParam } from '../../../../runtime/base/expr/check-param.ts';
 import { formatQuantity } from '../../../../runtime/base/units/format.ts';
 import { parseQuantity } from '../../../../runtime/base/units/quantity.ts';
 import { completeKind } from '../../../../runtime/bodies/complete-kind.ts';
 import { descriptorOf } from '../../../../runtime/bodies/kind-of-value.ts';
-import { unitOfParam } from '../../../../runtime/base/expr/check-param.ts';
 import * as ast from '../../../generated/ast.ts';
 
 /** Hides the rounding errors of a conversion between units. */

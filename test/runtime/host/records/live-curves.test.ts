@@ -218,17 +218,29 @@ describe('the live samples of a training', () => {
     'quadratic([1]) with sgd(0.01)',
     'softmaxRegression(iris, batch: 4) with heavy(0.1) across workers(2, computeTime: 1 s)',
   ];
-  const stops = ['for 120 steps', 'until loss <= 1e-9 within 120 steps', 'until loss <= 1e-9 every 50 steps within 120 steps'];
+  const stops = [
+    'for 120 steps',
+    'until loss <= 1e-9 within 120 steps',
+    'until loss <= 1e-9 every 50 steps within 120 steps',
+  ];
   for (const training of trainings) {
     itLong(`equal a trace of every step: ${training}`, async () => {
       const traced = await planOf(`train ${training} for 120 steps\nmeasure trace(every: 1)`);
       const trace = [...recordsOf(traced!)].find((record) => record.type === 'summary')!.trace!;
       for (const stop of stops) {
         const { seen } = watch((await planOf(`train ${training} ${stop}`))!);
-        const samples = seen.flatMap(({ course }) => course?.steps.map((step, index) => [step, Number(course.values.loss[index])]) ?? []);
-        assert.ok(samples.some(([step]) => step % 50 > 0), stop);
+        const samples = seen.flatMap(
+          ({ course }) => course?.steps.map((step, index) => [step, Number(course.values.loss[index])]) ?? [],
+        );
+        assert.ok(
+          samples.some(([step]) => step % 50 > 0),
+          stop,
+        );
         for (const [step, loss] of samples)
-          assert.ok(Math.abs(loss / Number(trace.values.loss[trace.steps.indexOf(step)]) - 1) < 1e-5, `${stop}: step ${step}`);
+          assert.ok(
+            Math.abs(loss / Number(trace.values.loss[trace.steps.indexOf(step)]) - 1) < 1e-5,
+            `${stop}: step ${step}`,
+          );
       }
     });
   }
