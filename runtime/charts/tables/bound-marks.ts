@@ -5,7 +5,7 @@ import { pointKey } from './point-key.ts';
 const SIGNS: Readonly<Record<Bound, string>> = { upper: '≤', lower: '≥', estimate: '≈' };
 
 /** No name of a column has this form. */
-const boundKey = (name: string): string => `≤${name}`;
+export const boundKey = (name: string): string => `≤${name}`;
 
 /** Copies the bounds of each point into its rows, where `boundIn` reads them. */
 export function withBounds(report: ExperimentReport): ExperimentReport {
