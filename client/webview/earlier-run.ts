@@ -4,6 +4,7 @@
  */
 
 import type { ChartModel, ChartSeries, SeriesChartModel } from '../../runtime/api/report.ts';
+import { extent } from '../../runtime/base/numbers/extent.ts';
 import { seriesLooks } from '../../runtime/charts/drawing/series-looks.ts';
 import { EARLIER_RUN } from '../../runtime/charts/drawing/without-earlier-run.ts';
 import type { Baseline, EarlierChart, ResultsView } from '../messages.ts';
@@ -74,7 +75,7 @@ export function withEarlier(chart: ChartModel, then: ChartModel | undefined): Ch
     return {
       name: EARLIER_RUN,
       role: 'earlier',
-      points: series.points,
+      points: series.endsEarly ? beforeBlowUp(series, chart) : series.points,
       ...(series.facet !== undefined && { facet: series.facet }),
       ...(series.bandLimits && { bandLimits: series.bandLimits }),
       earlierName: series.name,
@@ -82,6 +83,13 @@ export function withEarlier(chart: ChartModel, then: ChartModel | undefined): Ch
     };
   });
   return { ...chart, series: [...chart.series, ...pale] };
+}
+
+/** Ends a diverged curve where it leaves the current ones behind, so that it does not set their axis. */
+function beforeBlowUp({ points }: ChartSeries, { series }: SeriesChartModel): ChartSeries['points'] {
+  const [, highest] = extent(series.flatMap((one) => one.points.map(({ y }) => Math.abs(y))));
+  const end = points.findIndex(({ y }) => Math.abs(y) > 2 * highest);
+  return end > 0 ? points.slice(0, end + 1) : points;
 }
 
 /** The index of the same candidate, or else of a new one in its place, as after an edit of its value. -1 if it was removed. */

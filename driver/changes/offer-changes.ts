@@ -78,7 +78,7 @@ async function offerOf(
 
   const weightOf = ({ changedParts, nChangedPoints }: SideEffects): number =>
     changedParts.length * points.length + nChangedPoints;
-  let best: (SideEffects & Pick<ChangeCandidate, 'edits'>) | undefined;
+  let best: (SideEffects & ChangeCandidate) | undefined;
   for (const { edits, form } of proposal.candidates.slice(0, MAX_CANDIDATES)) {
     // A copy would take a declared name out of the charts.
     if (best && (weightOf(best) === 0 || form === 'copy')) break;
@@ -91,7 +91,7 @@ async function offerOf(
     const changed = edited.some(({ spec }) => isWanted(spec)) && changedPoints(proposal, points, edited);
     if (!changed) continue;
     const effects = { ...changed, changedParts: changedParts(plan.name, before, after) };
-    if (!best || weightOf(effects) < weightOf(best)) best = { ...effects, edits };
+    if (!best || weightOf(effects) < weightOf(best)) best = { ...effects, edits, form };
   }
   if (!best) return refusal('No simple edit of this file gives this point and keeps the others.');
 
@@ -103,6 +103,7 @@ async function offerOf(
     ...best.changedParts,
   ];
   const sentences = [
+    best.form === 'copy' && 'Copies the declared call into the experiment.',
     best.nAddedPoints > 0 && `Adds ${count(best.nAddedPoints, 'point')}.`,
     alsoChanged.length > 0 && `Also changes ${andList(alsoChanged)}.`,
     importers.length > 0 && `Can affect ${andList(importers)}.`,

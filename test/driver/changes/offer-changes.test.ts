@@ -156,8 +156,13 @@ const CASES: readonly (readonly [name: string, label: string, marked: string, no
     fileOf('(if n == 1 then sgd(0.1) else sgd(@«0.1|0.25»)) across workers(n)', 'vary n = [1, 2]'),
   ],
   ['a comprehension', 'lr: 0.25', fileOf('m', 'vary m = [sgd(r) for r in [0.01, @«0.1|0.25»]]')],
-  ['an imported call', 'lr: 0.05', fileOf('«careful|sgd(lr: 0.05)»', '', IMPORT)],
-  ['an imported item', 'lr: 0.05', fileOf('m', 'vary m = [adam(0.1), careful«|, sgd(lr: 0.05)»]', IMPORT), ADDS],
+  ['an imported call', 'lr: 0.05', fileOf('«careful|sgd(lr: 0.05)»', '', IMPORT), /^Copies the declared call/],
+  [
+    'an imported item',
+    'lr: 0.05',
+    fileOf('m', 'vary m = [adam(0.1), careful«|, sgd(lr: 0.05)»]', IMPORT),
+    /^Copies .* Adds 1 point/,
+  ],
   ['an imported link', '10 × bandwidth in line 4', fileOf(`sgd(0.1) ${TWO} on far using ring`, '', IMPORT), NO_EDIT],
   ['a unit', '10 × bandwidth', fileOf(`sgd(0.1) ${TWO} on switched(2, bandwidth: @«2.5|25» Gbps) using ring`)],
   ['a kind', 'delay: noDelay', fileOf('sgd(0.1) across workers(2, delay: @«fixed(3)|noDelay»)')],
@@ -213,6 +218,15 @@ describe('the offer for a change of', () => {
   it('an imported value leads into its file', async () => {
     const [found] = await locateChanges(await questionOf(fileOf('careful', '', IMPORT), ['lr: 0.05']), services);
     assert.deepEqual([found?.file, found?.place.startCharacter], ['lib.syncline', LIBRARY.indexOf('0.02')]);
+  });
+
+  it('a trial of a search only leads to its place', async () => {
+    const question = { ...(await questionOf(fileOf('sgd(0.1)'), ['lr: 0.25'])), axes: { r: 0.1 } };
+    await assertOffer(
+      question,
+      fileOf('sgd(r)', 'search r = @0.01 .. 1 log\nminimize loss within 8 runs'),
+      /^A search/,
+    );
   });
 
   it('a declaration names the files that import it', async () => {

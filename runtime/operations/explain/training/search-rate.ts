@@ -56,7 +56,9 @@ export async function searchRate(
   }
   const [best] = ranking();
   const isNew = (next: number): boolean => rates().every((rate) => Math.max(rate / next, next / rate) > 2);
-  if (learns(best.run)) await tryRates([best.rate / 3, best.rate * 3].filter(isNew));
+  // If the given rate leads, a better one can lie between it and an unstable one.
+  const refined = best.change ? [best.rate / 3, best.rate * 3].filter(isNew) : [given / 2, given * 1.6];
+  if (learns(best.run)) await tryRates(refined);
   return ranking().flatMap(({ change }) => change ?? []);
 }
 

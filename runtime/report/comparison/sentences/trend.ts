@@ -16,15 +16,18 @@ import {
   type Sweep,
   type SweepPoint,
 } from '../trends/sweep.ts';
-import { sidesOf, type Trend } from '../trends/trend.ts';
+import { isMonotonic, sidesOf, type Trend } from '../trends/trend.ts';
 import { shortfallClauses } from './one-ranking.ts';
 import { atMost, criterionText, MAX_ALL_NAMED, nameOf, namesOf, valueTexts } from './phrases.ts';
 
 export function trendText(trend: Trend): string {
-  const { standings, extremum } = trend;
+  const { standings, axis, extremum } = trend;
   const [ranking] = standings.rankings;
   const shape = extremum ? turnText(extremum, trend) : `${changeText(trend)}${endText(trend)}${bestClause(trend)}`;
-  return `The ${criterionText(standings.criterion, ranking.level)} ${shape}${shortfallClauses(ranking, standings)}.`;
+  // In a time over a time, the values alone do not tell the axis from the result.
+  const hasSameUnit = axis.unit !== '' && axis.unit === standings.criterion.quantity.unit;
+  const subject = hasSameUnit ? `Over ${quoted(axis.name)}, the` : 'The';
+  return `${subject} ${criterionText(standings.criterion, ranking.level)} ${shape}${shortfallClauses(ranking, standings)}.`;
 }
 
 export const directionWord = ({ sweep }: Trend): string => (changeOver(sweep) > 0 ? 'rises' : 'falls');
@@ -69,7 +72,7 @@ function changeText(trend: Trend): string {
   const end = flatFrom && !saturates(flatFrom, trend) ? flatFrom : endOf(sweep);
   const verb = directionWord(trend);
   if (!flatUpTo) {
-    const namesAll = sweep.length <= MAX_ALL_NAMED && shape === 'plain' && !trend.axis.isCoupled;
+    const namesAll = sweep.length <= MAX_ALL_NAMED && shape === 'plain' && !trend.axis.isCoupled && isMonotonic(sweep);
     const [from, ...to] = placedValues(namesAll ? sweep : [sweep[0], end], trend);
     return `${verb}${shape === 'linear' ? ' linearly' : ''} from ${from} to ${andList(to)}`;
   }

@@ -5,6 +5,7 @@ import type { Results } from '../../results.ts';
 
 export interface NumericAxis {
   readonly name: string;
+  readonly unit?: string;
   /** Whether other numbers change with it, so that a result is no function of this axis alone. */
   readonly isCoupled?: boolean;
   positionOf(point: number): number;
@@ -12,6 +13,7 @@ export interface NumericAxis {
 
 export const numericAxis = (name: string, { grid }: Results): NumericAxis => ({
   name,
+  unit: grid.axes.find((axis) => axis.name === name)?.unit,
   positionOf: (point) => Number(grid.valueAt(point, name)),
 });
 

@@ -63,7 +63,7 @@ export function monotonicTrend(standings: Standings, axis: NumericAxis): Trend |
   return { shape: flatFrom ? 'plateau' : 'plain', flatFrom, standings, axis, sweep };
 }
 
-function isMonotonic(sweep: Sweep): boolean {
+export function isMonotonic(sweep: Sweep): boolean {
   const sign = Math.sign(changeOver(sweep));
   return mapSteps(sweep, (a, b) => sign * compareWithinRounding(b.value, a.value)).every((change) => change >= 0);
 }
