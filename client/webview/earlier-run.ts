@@ -86,10 +86,11 @@ export function withEarlier(chart: ChartModel, then: ChartModel | undefined): Ch
 }
 
 /** Ends a diverged curve where it leaves the current ones behind, so that it does not set their axis. */
-function beforeBlowUp({ points }: ChartSeries, { series }: SeriesChartModel): ChartSeries['points'] {
+function beforeBlowUp({ points }: ChartSeries, { series, y: axis }: SeriesChartModel): ChartSeries['points'] {
   const [, highest] = extent(series.flatMap((one) => one.points.map(({ y }) => Math.abs(y))));
   const end = points.findIndex(({ y }) => Math.abs(y) > 2 * highest);
-  return end > 0 ? points.slice(0, end + 1) : points;
+  // Only a logarithmic axis has room for the first point beyond them.
+  return end > 0 ? points.slice(0, axis.scale === 'log' ? end + 1 : end) : points;
 }
 
 /** The index of the same candidate, or else of a new one in its place, as after an edit of its value. -1 if it was removed. */

@@ -44,14 +44,14 @@ describe('the previous run in a chart', () => {
     assert.deepEqual(rolesOf(run.beside(view('done', chart(5)))).at(-1), ['earlier', 4]);
   });
 
-  it('ends soon after it has diverged beyond the current curves', () => {
+  it('ends where it diverges beyond the current curves', () => {
     const points = [1, 3, 10, 1e9, 1e17].map((y, x) => ({ x, y }));
     const drawn = withEarlier(chart(2), {
       ...chart(2),
       series: [{ name: 'a', points, endsEarly: true }],
     } as ChartModel);
     assert.ok(drawn.kind === 'line');
-    assert.deepEqual(drawn.series.at(-1)?.points, points.slice(0, 3));
+    assert.deepEqual(drawn.series.at(-1)?.points, points.slice(0, 2));
   });
 
   it('stays if a rerun changes nothing', () => {
