@@ -169,7 +169,7 @@ describe('tasks of new users', () => {
     await lens(/Run \(/).waitFor();
     await person.press('F5');
     await done();
-    await panel.getByText(/period = 16 reaches a loss of .* within .* s; /).waitFor();
+    await panel.getByText(/The time to reach a loss of .* period\s=\s16 is best/).waitFor();
   });
 
   it('mends a mistake by a quick fix, and steps a number', async () => {
