@@ -209,7 +209,8 @@ describe('the table of runs', () => {
     assert.equal(await page.locator('.tab', { hasText: 'tune compared' }).count(), 1);
     await frameWith('text=/lowest loss|last loss/');
     await workbench.shoot('table-2-compared');
-    await reload(/from[\\"]+:[\\"]+compared/, /selected[\\"]+:\[[^\]]{48}/);
+    // The stored state of the first comparison has only six runs.
+    await reload(/from[\\"]+:[\\"]+compared/, /total[\\"]+:12\b/, /selected[\\"]+:\[[^\]]{48}/);
     await table.getByText('4 selected').waitFor();
     await page.locator('.tab', { hasText: 'tune compared' }).click();
     const panel = await frameWith('text=/lowest loss|last loss/');
