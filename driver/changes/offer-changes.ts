@@ -149,7 +149,8 @@ function createMatcher({ point: { spec, catalog }, settings }: Proposal): (other
     ].join(' ');
   };
   const id = idOf(wanted);
-  return (other) => idOf(other) === id && (!scaled || speedsOf(other) === speedsOf(wanted));
+  const speeds = scaled && speedsOf(wanted);
+  return (other) => idOf(other) === id && (!scaled || speedsOf(other) === speeds);
 }
 
 /** `undefined` if the edit destroys the sweep: other points may only change if they had the same value. */
