@@ -130,13 +130,13 @@ async function execute(step, [file, ...args]) {
   const child = spawn(file, args, { stdio: ['ignore', output, output], env });
   closeSync(output);
   if (step.niceness && child.pid) os.setPriority(child.pid, Math.min(os.getPriority() + step.niceness, 19));
-  const endMeasurement = measureCpuTime(child.pid);
+  const measurement = measureCpuTime(child.pid);
   try {
     const [status] = await once(child, 'exit');
-    return { status, cpuSeconds: endMeasurement() };
+    return { status, cpuSeconds: measurement?.stop() };
   } catch (error) {
     // The command does not exist.
     appendFileSync(logOf(step), `${error}\n`);
-    return { status: 1, cpuSeconds: endMeasurement() };
+    return { status: 1, cpuSeconds: measurement?.stop() };
   }
 }

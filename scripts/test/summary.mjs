@@ -19,9 +19,10 @@ const indented = (text) => text.replace(/^(?=.)/gm, '    ');
  * @param {readonly Outcome[]} outcomes
  * @param {Pick<Options, 'size'>} options
  * @param {number} seconds
+ * @param {string} [cpuTimes] the report with the CPU time of each test file
  * @returns {{ text: string, hasPassed: boolean }} The last line of the text is `N passed, N failed`.
  */
-export function summarize(outcomes, { size }, seconds) {
+export function summarize(outcomes, { size }, seconds, cpuTimes) {
   /** @type {(count: (outcome: Outcome) => number | undefined) => number} */
   const total = (count) => outcomes.reduce((sum, outcome) => sum + (count(outcome) ?? 0), 0);
   // A step without a failed test, such as the linter, counts as one failure. So does a suite that cannot run here.
@@ -36,11 +37,13 @@ export function summarize(outcomes, { size }, seconds) {
   });
   if (size === 'reduced' && nPending > 0)
     notes.push(`${nPending} long tests are left to \`npm test -- --complete\`, which also runs the other suites.`);
+  const cpuTime = formatSeconds(total(({ cpuSeconds }) => cpuSeconds));
+  const cpu = cpuTimes ? `, and ${cpuTime} of CPU time (by test file: ${cpuTimes})` : '';
   const lines = [
     ...outcomes.flatMap((outcome) => (outcome.state === 'failed' ? describeFailed(outcome, size) : [])),
     '',
     ...notes,
-    `It took ${formatSeconds(seconds)}. Full logs are in ${LOGS}/.`,
+    `It took ${formatSeconds(seconds)}${cpu}. Full logs are in ${LOGS}/.`,
     `${total(({ results }) => results?.passed)} passed, ${nFailed} failed`,
   ];
   return { text: lines.join('\n'), hasPassed: outcomes.every(({ state }) => state === 'passed') };

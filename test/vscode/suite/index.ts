@@ -3,6 +3,7 @@ import { appendFileSync, mkdirSync, readdirSync } from 'node:fs';
 import * as path from 'node:path';
 import { format } from 'node:util';
 import Mocha from 'mocha';
+import { mochaHooks } from '../../../scripts/test/file-cpu-times.mjs';
 import { HANG_LIMIT } from '../../hang-limit.ts';
 import ResultReporter from '../../result-reporter.cjs';
 import { measure } from './bench.ts';
@@ -20,6 +21,7 @@ export async function run(): Promise<void> {
     (Mocha.reporters.Base as unknown as { consoleLog: typeof print }).consoleLog = print;
   }
   const mocha = new Mocha({ ui: 'bdd', timeout: 2 * HANG_LIMIT, color: false, fgrep });
+  mocha.rootHooks(mochaHooks(sourceOf));
   mocha.reporter(ResultReporter, { sourceOf });
   const files = readdirSync(__dirname).filter((name) => name.endsWith('.test.cjs'));
   for (const file of files.sort())
