@@ -2,6 +2,7 @@
 
 const MAIN = `
 Examples:
+  $ syncline new experiment compare-allreduces
   $ syncline check examples/multitree.syncline
   $ syncline run examples/getting-started.syncline
   $ syncline test examples/*.syncline

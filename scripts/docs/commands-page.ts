@@ -20,7 +20,10 @@ export function commandsPage(): string {
   const interrupt = new AbortController().signal;
   const caller = { stdout, stderr, cwd: '.', colors: false, interrupt, input: async () => new Uint8Array() };
   const program = createProgram(createEnvironment(caller, 'dist'), () => {});
-  const commands = program.commands.filter((command) => !command.name().startsWith('_'));
+  const commands = program
+    .createHelp()
+    .visibleCommands(program)
+    .filter((command) => command.name() !== 'help');
   return [
     '<!-- Written by `npm run docs`; the source texts are in cli. -->\n\n# Commands and options\n',
     helpOf(program),

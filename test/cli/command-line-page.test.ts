@@ -24,7 +24,9 @@ describe('docs/reference/command-line.md', () => {
   it('names every command, option and choice', () =>
     inFolder({}, async ({ call }) => {
       const help = (await call(['--help'])).stdout;
-      const listed = [...help.slice(help.indexOf('Commands:')).matchAll(/^ {2}([a-z-]+) /gm)].map(([, name]) => name);
+      const listed = [...help.slice(help.indexOf('Write and run:')).matchAll(/^ {2}([a-z-]+) /gm)].map(
+        ([, name]) => name,
+      );
       assert.deepEqual([...commands, 'help'], listed);
       assert.equal(generated, commandsPage(), 'run `npm run docs`');
       for (const command of listed) {
@@ -77,6 +79,15 @@ describe('help', () => {
         assert.equal(code, 0, stderr);
       }));
   }
+
+  it('has every command in a group, and starts with writing and running', () =>
+    inFolder({}, async ({ call }) => {
+      const { stdout } = await call(['--help']);
+      const headings = stdout.match(/^\S.*:$/gm) ?? [];
+      assert.deepEqual(headings.slice(0, 2), ['Options:', 'Write and run:']);
+      assert.deepEqual(commands.slice(0, 5), ['new', 'check', 'format', 'run', 'test']);
+      assert.doesNotMatch(stdout, /^Commands:/m, 'add the command to cli/command-groups.ts');
+    }));
 
   it('has exit codes and examples for every command', () =>
     inFolder({}, async ({ call }) => {
