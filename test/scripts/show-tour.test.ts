@@ -1,0 +1,19 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { bundle } from '../bundles.ts';
+import { itLong } from '../size.ts';
+
+/** npm prints four lines, and the build one. */
+const LINES_BEFORE = 5;
+
+describe('`npm start`', () => {
+  itLong('shows the source, answer and chart of two experiments in 90 lines, and then the way to the editor', () => {
+    bundle('cli.cjs');
+    const output = execFileSync(process.execPath, ['scripts/setup/show-tour.mjs'], { encoding: 'utf8' });
+    const ringMs = (1000 * 2 * (15 / 16) * 2 ** 26) / 16e9;
+    assert.match(output, new RegExp(`experiment trees .*multitree is fastest.* ring █+ ${ringMs.toFixed(3)} ms`, 's'));
+    assert.match(output, /optimizer fewerRounds .*experiment training .*fewerRounds reaches a loss .*wallClock \[s\]/s);
+    assert.match(output, /npm run editor\n$/);
+    assert.ok(LINES_BEFORE + output.trimEnd().split('\n').length <= 90, output);
+  });
+});
