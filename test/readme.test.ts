@@ -34,20 +34,20 @@ describe('the README', () => {
     });
   }
 
-  itLong('has a plugin that halves the learning rate', () => {
-    const [plugin] = blocksOf(readme, 'ts');
-    const text = `experiment e {
-      train quadratic([1]) with sgd(0.1, schedule: halving(50)) for n steps
-      vary n = [50, 51]
-    }`;
-    return inFolder({ 'halving.ts': plugin, 'a.syncline': text }, async ({ call }) => {
-      const { stdout } = await call(['run', '--plugin', './halving.ts', 'a.syncline', '--format', 'json']);
-      const [before, after] = JSON.parse(stdout).rows;
-      // A step multiplies this loss by (1 - lr)^2.
-      assert.ok(Math.abs(after.loss / before.loss - 0.95 ** 2) < 1e-12, `${after.loss} after ${before.loss}`);
-    });
-  });
+  it('names starting points that `syncline new` creates', () =>
+    inFolder({}, async ({ call }) => {
+      const names = [...readme.matchAll(/\[`([\w-]+)`\]\(templates/g)].map(([, name]) => name);
+      assert.ok(names.length >= 11);
+      for (const name of names) {
+        const { code, stderr } = await call(['new', 'experiment', name]);
+        assert.equal(code, 0, stderr);
+      }
+    }));
 
+  it('has at most 130 lines and 972 words', () => {
+    assert.ok(readme.trim().split('\n').length <= 130);
+    assert.ok(readme.trim().split(/\s+/).length <= 972);
+  });
   it("shares its first sentences and its experiments with the extension's page", () => {
     const page = readFileSync('docs/extension-page.md', 'utf8');
     assert.equal(page.split('\n')[2], readme.split('\n')[2]);

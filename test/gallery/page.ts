@@ -4,6 +4,7 @@ import { withTables } from '../../cli/reference/formats-page.ts';
 import { chartSvg } from '../../runtime/charts/files/chart-svg.ts';
 import { locate } from './experiments.ts';
 import { link } from './format.ts';
+import { methodsTable, overviewTable } from './overview.ts';
 import type { Claim, ExperimentName, Paper } from './paper.ts';
 import { PAPERS } from './papers/index.ts';
 import { FOLDER, type PaperRuns, readRuns, storedChart, valuesIn } from './stored-runs.ts';
@@ -14,10 +15,14 @@ export const GALLERY = 'docs/evidence/gallery.md';
 const FIGURE_WIDTH = 15;
 const HEAD = ['claim', 'paper', 'ours', 'experiment', 'verdict'];
 
-/** The text of the page and of each figure, by path. */
+/** The text of the page, of each figure and of the README, by path. */
 export function galleryFiles(): ReadonlyMap<string, string> {
   const papers = PAPERS.map(sectionOf).join('\n\n');
-  const files = new Map([[GALLERY, withTables(readFileSync(GALLERY, 'utf8'), { papers })]]);
+  const judged = PAPERS.map((paper) => ({ paper, claims: claimsOf(paper) }));
+  const files = new Map([
+    [GALLERY, withTables(readFileSync(GALLERY, 'utf8'), { methods: overviewTable(judged), papers })],
+    ['README.md', withTables(readFileSync('README.md', 'utf8'), { methods: methodsTable(judged, GALLERY) })],
+  ]);
   for (const paper of PAPERS) {
     const svg = chartSvg({ width: FIGURE_WIDTH, ...storedChart(paper) }, { isAlone: true });
     files.set(`${FOLDER}/${paper.example}.svg`, svg);

@@ -16,6 +16,12 @@ export interface Paper {
   /** The file of `examples` that introduces the method, without the extension. It also names the stored results. */
   readonly example: string;
   readonly venue: string;
+  /** What the method is for, in a few words. */
+  readonly purpose: string;
+  /** Names in `templates/list.json`. */
+  readonly templates: readonly string[];
+  /** Where our implementation comes from. A rule that was recalled or derived is a reconstruction. */
+  readonly rule: { readonly source: 'paper' | "authors' program" | 'reconstruction'; readonly detail?: string };
   /** The columns to store, for each experiment whose numbers or chart the gallery shows. */
   readonly quoted: Readonly<Record<ExperimentName, readonly string[]>>;
   /** `chart` is an index into the charts of a quoted experiment, by default 0. */
@@ -33,6 +39,8 @@ export interface Paper {
 
 export interface Claim {
   readonly claim: string;
+  /** One claim of each paper stands in the overview. */
+  readonly isMain?: true;
   /** The paper's value. */
   readonly paper: string;
   /** Our value, or why there is none. */

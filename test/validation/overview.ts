@@ -31,30 +31,29 @@ const QUESTIONS: readonly (readonly [question: string, page: string, id: string,
 
 const rowsIn = (id: string, groups: RegExp) => readRows(id).filter(({ group }) => groups.test(group));
 
-export const overviewBlock = (): string =>
-  markdownTable(
+export function overviewBlock(): string {
+  const table = markdownTable(
     ['question', ...HEAD],
     QUESTIONS.map(([question, page, id, groups = /./]) => [
       `[${question}](${page}.md)`,
       ...cellsOf(rowsIn(id, groups)),
     ]),
   );
-
-const HEADLINES: readonly (readonly [prediction: string, id: string, groups: RegExp])[] = [
-  ['NCCL collective time, 64 MiB and above', 'nccl-left-out', /^from/],
-  ['NCCL collective time, smaller messages', 'nccl-left-out', /^below/],
-  ['BERT-Large step time over Ethernet', 'training', /Ethernet/],
-  ['step time of a plan, dense models', 'step-test-set', /dense$/],
-  ['step time of a plan, mixtures of experts', 'step-test-set', /experts$/],
-];
+  const steps = readRows('step-test-set');
+  return `${table}\n\nThe range that a plan prints contains the measured time in ${countInsideRange(steps)} of the ${steps.length} plans of the test set.`;
+}
 
 export function headlineBlock(): string {
-  const rows = HEADLINES.map(([prediction, id, groups]) => {
-    const lines = rowsIn(id, groups);
-    const { mean, worst } = errorsOf(lines);
-    return [prediction, String(lines.length), `${mean.toFixed(0)} %`, `${worst.toFixed(0)} %`];
-  });
-  const steps = readRows('step-test-set');
-  const coverage = `The range that a plan prints contains the measured time in ${countInsideRange(steps)} of these ${steps.length} plans.`;
-  return `${markdownTable(['prediction', 'measurements', 'mean error', 'worst'], rows)}\n\n${coverage}`;
+  const predictions = [
+    rowsIn('nccl-left-out', /^from/),
+    rowsIn('nccl-left-out', /^below/),
+    rowsIn('step-test-set', /dense$/),
+    rowsIn('step-test-set', /experts$/),
+  ];
+  const [large, small, dense, experts] = predictions.map((rows) => errorsOf(rows).mean.toFixed(0));
+  const worst = errorsOf(predictions.flat()).worst.toFixed(0);
+  return (
+    `On held-out measurements, the [mean error](docs/evidence/accuracy.md) is ${large} % for large NCCL messages, ${small} % for small ones, ` +
+    `${dense} % for steps of dense models and ${experts} % for mixtures of experts; the worst is ${worst} %.`
+  );
 }

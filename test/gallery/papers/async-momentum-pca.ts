@@ -6,6 +6,9 @@ export const asyncMomentumPca: Paper = {
   method: 'Asynchronous momentum SGD',
   example: 'async-momentum-pca',
   venue: 'NeurIPS 2018',
+  purpose: 'PCA with stale gradients',
+  templates: ['async-pca'],
+  rule: { source: 'paper', detail: 'as on its poster' },
   quoted: {
     speedup: ['arrival'],
     stepSize: ['steps'],
@@ -29,6 +32,7 @@ export const asyncMomentumPca: Paper = {
     return [
       {
         claim: 'At equal step sizes, the speedup is linear up to the tolerable delay.',
+        isMain: true,
         paper: 'n with n workers',
         ours: `${speedup(0.7, 100)} with 100 (momentum 0.7), ${speedup(0.9, 25)} with 25 (0.9); one worker gains ${largerSteps} from 4 times the step size`,
         experiments: ['speedup', 'stepSize'],

@@ -12,6 +12,9 @@ export const bgmd: Paper = {
   method: 'Block-coordinate geometric median descent',
   example: 'bgmd',
   venue: 'AISTATS 2022',
+  purpose: 'surviving corrupted workers',
+  templates: ['bgmd'],
+  rule: { source: "authors' program", detail: 'with `memory: own`' },
   quoted: {
     survival: ['wallClock', 'steps'],
     breakdown: ['remaining'],
@@ -38,6 +41,7 @@ export const bgmd: Paper = {
     return [
       {
         claim: 'Training survives 40 % corrupted workers, where SGD fails.',
+        isMain: true,
         paper: 'accuracy 88.3 % under noise, 85.7 % under bit flips',
         ours: `${percent(accuracy('perWorker20'))} and ${percent(accuracy('perWorker', 'bitFlip(5)'))}, with a memory per worker`,
         experiments: ['papers/robust:attacks'],

@@ -6,6 +6,9 @@ export const continuizedNesterov: Paper = {
   method: 'Continuized Nesterov and gossip',
   example: 'continuized-nesterov',
   venue: 'NeurIPS 2021',
+  purpose: 'asynchronous acceleration',
+  templates: ['continuized'],
+  rule: { source: 'reconstruction', detail: 'from the recalled process' },
   quoted: { acceleration: ['loss', 'needed'], 'gossip-on-topologies:courses': ['relativeError'] },
   figure: { experiment: 'acceleration', chart: 1 },
   setting: `A quadratic in 20 dimensions; 15 to 60 seeds. ${link('A ring of 32 workers', 'gossip-on-topologies')}; 8 seeds.`,
@@ -19,6 +22,7 @@ export const continuizedNesterov: Paper = {
     return [
       {
         claim: 'Exactly computed steps at random times accelerate gradient descent.',
+        isMain: true,
         paper: 'theorem',
         ours: `${ratio(needed('sgd(lr: 1)'), needed('continuizedNesterov'), 1)} times fewer gradients; Nesterov's method: ${speedup(nesterov)}`,
         experiments: ['acceleration'],

@@ -6,6 +6,9 @@ export const dadam3: Paper = {
   method: 'DADAM^3, min-max over a network',
   example: 'dadam3',
   venue: 'Signal Processing 2021',
+  purpose: 'games and GANs',
+  templates: ['dadam3'],
+  rule: { source: 'reconstruction', detail: 'from two earlier methods' },
   quoted: {
     minty: ['steps'],
     mintyRate: ['curveArea', 'tailMean', 'exponent', 'ofFloor'],
@@ -20,6 +23,7 @@ export const dadam3: Paper = {
     return [
       {
         claim: 'It finds a first-order Nash equilibrium under the Minty condition.',
+        isMain: true,
         paper: 'theorem',
         ours: `gradient norm 0.05 after ${steps('DADAM^3')} steps; equally tuned optimistic gradients: ${steps('DOSG')}`,
         experiments: ['minty', 'mintyTuning'],

@@ -6,6 +6,9 @@ export const equivariantSvgd: Paper = {
   method: 'Equivariant Stein variational gradient descent',
   example: 'equivariant-svgd',
   venue: 'NeurIPS 2021',
+  purpose: 'sampling symmetric densities',
+  templates: ['svgd', 'ebm'],
+  rule: { source: 'reconstruction', detail: "from the recalled kernel; the authors' program differs" },
   quoted: {
     starts: ['modeError'],
     fewer: ['gap', 'circleError'],
@@ -34,6 +37,7 @@ export const equivariantSvgd: Paper = {
       },
       {
         claim: 'Fewer particles match the spread around the modes.',
+        isMain: true,
         paper: 'figures',
         ours: `error of the mean log-density: ${fewer('gap', 'turning')} with 20 particles, against ${fewer('gap', 'eighty')} with 80 plain ones`,
         experiments: ['fewer'],

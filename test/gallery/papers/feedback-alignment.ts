@@ -6,6 +6,9 @@ export const feedbackAlignment: Paper = {
   method: 'Feedback alignment',
   example: 'feedback-alignment',
   venue: 'NeurIPS 2021',
+  purpose: 'learning without backpropagation',
+  templates: ['feedback-alignment'],
+  rule: { source: "authors' program" },
   quoted: { alignment: ['alignment'], 'papers/feedback:alignment': ['testAccuracy', 'alignment'] },
   figure: { experiment: 'alignment' },
   setting: `Linear networks on 8 orthonormal samples; 4 seeds. ${link('1,000 hidden neurons', 'papers/feedback')} on 8,000 MNIST images of 14 x 14 pixels; 5 seeds. Paper: 28 x 28 pixels.`,
@@ -16,6 +19,7 @@ export const feedbackAlignment: Paper = {
     return [
       {
         claim: 'The weights align only with regularization.',
+        isMain: true,
         paper: 'theorem',
         ours: `cosine at width 1,600: ${linear(0.3)} with weight decay, ${linear(0)} without`,
         experiments: ['alignment'],

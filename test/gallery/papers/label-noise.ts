@@ -6,6 +6,9 @@ export const labelNoise: Paper = {
   method: 'Label-noise SGD',
   example: 'label-noise',
   venue: 'NeurIPS 2021',
+  purpose: 'finding flat minima',
+  templates: ['label-noise'],
+  rule: { source: 'reconstruction', detail: 'from the recalled update' },
   quoted: {
     flattest: ['sharpness'],
     covariance: ['tailMean', 'theory'],
@@ -22,6 +25,7 @@ export const labelNoise: Paper = {
     return [
       {
         claim: 'Label noise drives SGD to flat minima, at the predicted rate.',
+        isMain: true,
         paper: 'theorem; we derive a lowest sharpness of 2',
         ours: `sharpness ${estimate(at('flattest', 'sharpness', { sigma: 0.3 }), 2)}`,
         experiments: ['flattest', 'largeSteps'],

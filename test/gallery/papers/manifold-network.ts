@@ -6,6 +6,9 @@ export const manifoldNetwork: Paper = {
   method: 'Non-gradient manifold networks',
   example: 'manifold-network',
   venue: 'TPAMI 2023',
+  purpose: 'closed-form training',
+  templates: ['manifold-network'],
+  rule: { source: "authors' program", detail: 'with [changes](../reference/optimizer/manifoldNetwork.md)' },
   quoted: {
     work: ['testAccuracy', 'steps'],
     withoutHiddenLayers: ['testAccuracy'],
@@ -27,6 +30,7 @@ export const manifoldNetwork: Paper = {
     return [
       {
         claim: 'Closed-form layers learn in a few iterations.',
+        isMain: true,
         paper: 'a few iterations',
         ours: `${exact(steps('manifold network'), 0)} for an accuracy of 75 %; on MNIST, ${percent(closedForm)} after three`,
         experiments: ['papers/manifold-tuning:iterations', 'papers/manifold:formulas'],

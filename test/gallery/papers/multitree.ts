@@ -41,6 +41,9 @@ export const multitree: Paper = {
   method: 'MultiTree all-reduce',
   example: 'multitree',
   venue: 'ISCA 2021',
+  purpose: 'using idle links',
+  templates: ['multitree'],
+  rule: { source: "authors' program", detail: 'with `rule: paper`' },
   quoted: {
     torus: ['overRing', 'meanLinkUtilization'],
     'papers/multitree:gradients': ['overRing', 'overRing2d'],
@@ -98,7 +101,8 @@ export const multitree: Paper = {
         verdict: compareGains(packets, [2.2, 1.51]),
       },
       {
-        claim: 'The same with messages.',
+        claim: 'All-reduce speedup over a ring and a 2D ring, with messages.',
+        isMain: true,
         paper: '2.3 and 1.56',
         ours: `${both(messages, 2)}; the excess is [mostly unexplained](multitree.md#the-multitree-paper)`,
         experiments: ['papers/multitree:gradients'],

@@ -6,6 +6,9 @@ export const optimizedRandomFeatures: Paper = {
   method: 'Optimized random features',
   example: 'optimized-random-features',
   venue: 'arXiv 2106.09028',
+  purpose: 'smaller kernel models',
+  templates: ['random-features'],
+  rule: { source: 'paper', detail: 'but the SGD schedule is recalled' },
   quoted: { classification: ['error'], decay: ['error'], cost: ['error', 'perIteration', 'perPrediction'] },
   figure: { experiment: 'classification' },
   setting: 'Square waves on 64 grid points, chosen to show the effects; 16 to 60 seeds.',
@@ -17,8 +20,9 @@ export const optimizedRandomFeatures: Paper = {
     return [
       {
         claim: 'Far fewer features are needed.',
+        isMain: true,
         paper: 'theorem',
-        ours: `error with 32: ${error('optimized', 32)}; with 32 plain ones: ${error('plain', 32)}; with 256: ${error('plain', 256)}`,
+        ours: `no gain on real tables; on square waves, error with 32: ${error('optimized', 32)}; with 32 plain ones: ${error('plain', 32)}; with 256: ${error('plain', 256)}`,
         experiments: ['classification'],
         verdict: confirmedBy('error[law: optimized] < error[law: plain] where m <= 128'),
       },

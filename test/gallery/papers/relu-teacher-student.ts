@@ -6,6 +6,9 @@ export const reluTeacherStudent: Paper = {
   method: 'Two-layer ReLU teacher and student',
   example: 'relu-teacher-student',
   venue: 'ICML 2021',
+  purpose: 'recovering neurons',
+  templates: ['relu-network'],
+  rule: { source: 'reconstruction', detail: 'from its invariances' },
   quoted: { width: ['found'], signs: ['found'], controls: ['found', 'meanAngle'] },
   figure: { experiment: 'width' },
   setting: 'A teacher with 3 neurons in 4 dimensions. A run recovers it if its error falls below 0.001.',
@@ -16,6 +19,7 @@ export const reluTeacherStudent: Paper = {
     return [
       {
         claim: 'With regularization, enough neurons and norm-dependent steps, a student recovers its teacher.',
+        isMain: true,
         paper: 'with high probability',
         ours: `${found('width', 12)} runs with 12 neurons, ${found('width', 3)} with 3`,
         experiments: ['width'],
