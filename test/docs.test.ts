@@ -19,7 +19,15 @@ import { readRows } from './validation/page.ts';
 const FOLDER_PAGES = [...readFileSync('ARCHITECTURE.md', 'utf8').matchAll(/\]\(([\w/]+\/README\.md)\)/g)].map(
   ([, page]) => page,
 );
-const pages = ['README.md', 'ARCHITECTURE.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...FOLDER_PAGES, ...pagesIn('docs')];
+const pages = [
+  'README.md',
+  'ARCHITECTURE.md',
+  'CONTRIBUTING.md',
+  'CHANGELOG.md',
+  'test/README.md',
+  ...FOLDER_PAGES,
+  ...pagesIn('docs'),
+];
 
 describe('documentation', () => {
   for (const page of pages.filter((page) => page !== 'CHANGELOG.md')) {
