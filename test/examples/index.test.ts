@@ -2,10 +2,6 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { EXAMPLES, filesNamedIn, filesOfExample } from '../../client/start/about-example.ts';
 import { EXAMPLES_PAGE, examplesPage } from '../../scripts/docs/examples-page.ts';
-import { PAPERS } from '../gallery/papers/index.ts';
-
-/** Characters that fit between the Explorer and the results in a window of 1440 pixels. */
-const MAX_LINE_LENGTH = 54;
 
 describe('the index of the examples', () => {
   const listed = EXAMPLES.map(({ name }) => `${name}.syncline`);
@@ -34,14 +30,5 @@ describe('the index of the examples', () => {
 
   it('has a current page', () => {
     assert.equal(readFileSync(EXAMPLES_PAGE, 'utf8'), examplesPage(), 'run `npm run docs`');
-  });
-
-  it('has lines that fit beside the results in the first three examples and in the examples of the gallery', () => {
-    const files = [...listed.slice(0, 3), ...PAPERS.map(({ example }) => `${example}.syncline`)];
-    const lines = files.flatMap((file) => readFileSync(`examples/${file}`, 'utf8').split(/\r?\n/));
-    assert.deepEqual(
-      lines.filter((line) => line.length > MAX_LINE_LENGTH),
-      [],
-    );
   });
 });

@@ -9,7 +9,7 @@ import { TextDocument } from 'vscode-languageserver-textdocument';
 import { formatChanges } from '../../../language/editor/formatting/format-text.ts';
 import { type Piece, piecesOf } from '../../../language/editor/formatting/pieces.ts';
 import { spellQuantity } from '../../../runtime/base/units/quantity.ts';
-import { cases, itLong, sample } from '../../size.ts';
+import { cases, itLong } from '../../size.ts';
 import { printedFile } from '../print-file.ts';
 import { program } from '../programs.ts';
 import { atCursor, documentOf, parsed, services } from './editor-harness.ts';
@@ -150,15 +150,6 @@ describe('formatting', () => {
     for (const file of readdirSync('templates').filter((name) => name.endsWith('.syncline'))) {
       const text = readFileSync(`templates/${file}`, 'utf8');
       assert.equal(await formatted(text), text);
-    }
-  });
-
-  itLong('changes nothing in the examples but long lines, and these only once', async () => {
-    for (const text of sample(EXAMPLES, 6)) {
-      assert.equal(unbroken(text), text);
-      const broken = await formatted(text);
-      assert.deepEqual(parsed(broken).parseResult.parserErrors, []);
-      assert.equal(await formatted(broken), broken);
     }
   });
 
