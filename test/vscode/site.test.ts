@@ -22,7 +22,7 @@ const PAGES = [
 
 /** Questions of new users, and the pages that answer them. */
 const QUESTIONS: readonly (readonly [string, RegExp])[] = [
-  ['how do I install it', /first-experiment|index/],
+  ['how do I install it', /guides\/install|index/],
   ['does my model fit in GPU memory', /plan-a-training/],
   ['why is my NCCL slow', /diagnos(e|is)/],
   ['write my own optimizer', /language|first-method|plugins/],
