@@ -1,0 +1,58 @@
+/** Follows the study tutorial through Explain and Apply, and compares the answers with its quotations. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { offerChanges } from '../driver/changes/offer-changes.ts';
+import { createAnalyzer } from '../language/analyze.ts';
+import { applyEdits } from '../language/syntax/source-tokens.ts';
+import type { ExperimentReport } from '../runtime/api/report.ts';
+import { createExpansion } from '../runtime/operations/expand.ts';
+import { runExperiment } from '../runtime/operations/run-experiment.ts';
+import { builtinCatalog } from '../runtime/plugins/catalog.ts';
+import { createReport } from '../runtime/report/create-report.ts';
+import { plannedFile } from './examples/planned-file.ts';
+import { explainHere } from './runtime/operations/explain/sweep-here.ts';
+import { itLong } from './size.ts';
+
+const POINTS = { everyStep: 0, fewerRounds: 1, fewerBytes: 2 };
+const services = { catalog: builtinCatalog, analyze: createAnalyzer(builtinCatalog) };
+
+/** Explains a point of `study`, and returns the text after applying the listed learning rate. */
+async function applyRate(text: string, point: number): Promise<string> {
+  const { plan, places } = await plannedFile(text);
+  const [experiment] = plan.experiments;
+  const explanation = await explainHere(text, { experiment, point, places }, services);
+  const { trainingId, ownSeeds } = explanation;
+  const changes = explanation.changes.filter(({ label, list }) => label === '`lr: 7.5`' && list !== null);
+  assert.equal(changes.length, 1);
+  const axes = createExpansion(experiment).axesAt(point);
+  const question = { uri: 'memory:/e.syncline', text, experiment: 'study', axes, trainingId, ownSeeds, changes };
+  const [offer] = await offerChanges(question, services);
+  assert.ok(offer.action === 'apply', offer.note);
+  assert.match(offer.note, /`seeds`/);
+  return applyEdits(text, offer.edits);
+}
+
+async function reportOf(text: string, name: string): Promise<ExperimentReport> {
+  const { plan } = await plannedFile(text);
+  const experiment = plan.experiments.find((one) => one.name === name) ?? assert.fail(name);
+  return createReport(experiment, [...runExperiment(experiment, builtinCatalog)]);
+}
+
+describe('the study tutorial', () => {
+  itLong('quotes the edit of Apply, and the answers after it', async () => {
+    const page = readFileSync('docs/tutorial/study.md', 'utf8');
+    const typed = [...page.matchAll(/```syncline\n(.*?)```/gs)].map(([, block]) => block).join('\n');
+    const [, section] = page.split('## Apply a change');
+    const [, written] = /writes `(.*?)`/.exec(section) ?? assert.fail(section);
+    const [afterOne, afterAll] = [...section.matchAll(/^> (.*)/gm)].map(([, quoted]) => quoted);
+
+    const oneTuned = await applyRate(typed, POINTS.fewerBytes);
+    assert.ok(oneTuned.includes(written), oneTuned);
+    assert.equal((await reportOf(oneTuned, 'study')).answer?.text.slice(0, afterOne.length), afterOne);
+
+    const allTuned = await applyRate(await applyRate(oneTuned, POINTS.everyStep), POINTS.fewerRounds);
+    assert.equal((await reportOf(allTuned, 'study')).answer?.text.slice(0, afterAll.length), afterAll);
+    const [claim] = (await reportOf(allTuned, 'seeds')).expectations;
+    assert.ok(claim.passed, claim.detail);
+  });
+});
