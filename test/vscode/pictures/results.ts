@@ -67,7 +67,7 @@ export const RESULTS: readonly Picture[] = [
   },
   {
     file: 'docs/images/study.png',
-    viewport: { width: 1360, height: 720 },
+    viewport: { width: 1360, height: 780 },
     async take(stage, file) {
       await runBeside(stage, 'study.syncline', exampleIn('docs/tutorial/study.md', 'study'), 830);
       await captureEditors(stage, file);
@@ -79,9 +79,7 @@ export const RESULTS: readonly Picture[] = [
     async take(stage, file) {
       const { panel } = stage;
       await runText(stage, 'why.syncline', exampleIn('docs/tutorial/study.md', 'study'));
-      await panel.locator('.figures tbody button').nth(1).click();
-      await panel.getByLabel('Compare with').selectOption('fewerBytes');
-      await panel.locator('.point').getByRole('button', { name: 'Explain' }).click();
+      await panel.getByRole('button', { name: 'Explain' }).first().click();
       await panel.getByText('Other changes and limitations').nth(1).waitFor({ timeout: HANG_LIMIT });
       await panel.locator('.point').evaluate((point) => point.scrollIntoView());
       await capture(panel.locator('.point'), file, { downTo: panel.locator('.training-explanation') });
@@ -89,7 +87,7 @@ export const RESULTS: readonly Picture[] = [
   },
   {
     file: 'docs/images/first-method.png',
-    viewport: { width: 1260, height: 820 },
+    viewport: { width: 1260, height: 890 },
     async take(stage, file) {
       await runBeside(stage, 'method.syncline', exampleIn('docs/tutorial/first-method.md', 'periods'), 780);
       await stage.workbench.command('View: Toggle Word Wrap');
