@@ -5,7 +5,7 @@ import path from 'node:path';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
 import { bundle } from '../bundles.ts';
 import { itLong } from '../size.ts';
-import { inFolder } from './call-cli.ts';
+import { inFolder, inFolderWithSharedPlugins } from './call-cli.ts';
 
 const STAR = readFileSync('test/fixtures/plugins/star.ts', 'utf8');
 const COUNT_LINKS = readFileSync('test/fixtures/plugins/star/count-links.ts', 'utf8');
@@ -38,7 +38,7 @@ describe('plugins on the command line', () => {
   // Builds bundles and starts processes.
 
   itLong('can be named, and are then checked, run, listed and described like built-in kinds', () =>
-    inFolder(files, async ({ call }) => {
+    inFolderWithSharedPlugins(files, async ({ call }) => {
       const plugin = ['--plugin', 'plugins/star.ts'];
       assert.equal((await call(['check', 'stars.syncline'])).code, 1);
       // The option works before and after the command.
@@ -98,7 +98,7 @@ describe('plugins on the command line', () => {
     }));
 
   itLong('that fail to load are reported with the reason and a hint', () =>
-    inFolder({ ...files, 'old.mjs': 'export default { apiVersion: 0 };' }, async ({ call }) => {
+    inFolderWithSharedPlugins({ ...files, 'old.mjs': 'export default { apiVersion: 0 };' }, async ({ call }) => {
       const old = await call(['check', 'stars.syncline', '--plugin', './old.mjs']);
       assert.deepEqual(
         [old.code, old.stderr],
@@ -148,7 +148,7 @@ describe('plugins on the command line', () => {
     const text = 'experiment e { allreduce 1 MB on ring(2, bandwidth: 1 GB/s) using ring expect time > 0 s }';
     const texts = { 'bad/a.syncline': text, 'good.syncline': text, 'bad/b.syncline': text };
     const names = Object.keys(texts);
-    return inFolder({ ...texts, 'bad/syncline.config.json': CONFIG }, async ({ call }) => {
+    return inFolderWithSharedPlugins({ ...texts, 'bad/syncline.config.json': CONFIG }, async ({ call }) => {
       await call(['trust', 'bad']);
       const cause = 'error: plugin `./plugins/star.ts`: this file does not exist\n';
       const checked = await call(['check', ...names, '--format', 'json']);
@@ -169,12 +169,15 @@ describe('plugins on the command line', () => {
       [`p${factor}/syncline.config.json`]: '{ "plugins": ["./plugin.mjs"], "pluginTimeoutSeconds": 1e999 }',
       [`p${factor}/a.syncline`]: `experiment e { allreduce twice(1) * 1 GB on hub(2) using ring expect time == ${factor} s }`,
     });
-    return inFolder({ ...projectWith(2), ...projectWith(3), 'a.syncline': 'let a = twice(1)' }, async ({ call }) => {
-      for (const folder of ['p2', 'p3']) await call(['trust', folder]);
-      const tested = await call(['test', 'p2/a.syncline', 'p3/a.syncline']);
-      assert.equal(tested.code, 0, tested.stdout + tested.stderr);
-      assert.match((await call(['check', 'p2/a.syncline', 'a.syncline'])).stdout, /^a.syncline:1:9: error.*`twice`/);
-      assert.equal((await call(['schedule', 'ring', '--on', 'hub(2)', '--file', 'p2/a.syncline'])).code, 0);
-    });
+    return inFolderWithSharedPlugins(
+      { ...projectWith(2), ...projectWith(3), 'a.syncline': 'let a = twice(1)' },
+      async ({ call }) => {
+        for (const folder of ['p2', 'p3']) await call(['trust', folder]);
+        const tested = await call(['test', 'p2/a.syncline', 'p3/a.syncline']);
+        assert.equal(tested.code, 0, tested.stdout + tested.stderr);
+        assert.match((await call(['check', 'p2/a.syncline', 'a.syncline'])).stdout, /^a.syncline:1:9: error.*`twice`/);
+        assert.equal((await call(['schedule', 'ring', '--on', 'hub(2)', '--file', 'p2/a.syncline'])).code, 0);
+      },
+    );
   });
 });

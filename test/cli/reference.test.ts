@@ -4,7 +4,7 @@ import { signatureOf } from '../../language/docs/describe.ts';
 import { ALLREDUCE_METRICS } from '../../runtime/api/metrics.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { itLong, sample } from '../size.ts';
-import { inFolder } from './call-cli.ts';
+import { type Called, type Folder, inFolder } from './call-cli.ts';
 
 describe('syncline list', () => {
   it('has every kind of the catalog, as a table and as JSON', () =>
@@ -74,10 +74,18 @@ describe('syncline list', () => {
 });
 
 describe('syncline describe', () => {
+  const pages = new Map<string, Promise<Called>>();
+  /** Prints each page once for all tests. */
+  function pageOf(name: string, call: Folder['call']): Promise<Called> {
+    const page = pages.get(name) ?? call(['describe', name]);
+    pages.set(name, page);
+    return page;
+  }
+
   itLong('prints every kind: signature, summary, parameters, examples, sources', () =>
     inFolder({}, async ({ call }) => {
       for (const kind of sample(builtinCatalog.kinds, 8)) {
-        const { code, stdout } = await call(['describe', `${kind.category}/${kind.name}`]);
+        const { code, stdout } = await pageOf(`${kind.category}/${kind.name}`, call);
         assert.equal(code, 0);
         const flat = stdout.replace(/\s+/g, ' ');
         assert.ok(stdout.startsWith(`  ${signatureOf(kind)}\n`), kind.name);
@@ -92,7 +100,7 @@ describe('syncline describe', () => {
   itLong('has no Markdown syntax, and lines of at most 80 characters outside of code', () =>
     inFolder({}, async ({ call }) => {
       for (const { category, name } of sample(builtinCatalog.kinds, 8)) {
-        const { stdout } = await call(['describe', `${category}/${name}`]);
+        const { stdout } = await pageOf(`${category}/${name}`, call);
         // The text of a written method is code, with its comments.
         assert.doesNotMatch(stdout.replace(/^ +(\/\*\*[\s\S]*?\*\/|\/\/.*)$/gm, ''), /`|\*\*|^#/m, name);
         const long = stdout.split('\n').filter((line) => line.length > 80 && !line.startsWith('  '));

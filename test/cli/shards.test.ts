@@ -1,27 +1,40 @@
 import assert from 'node:assert/strict';
-import { appendFileSync, copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { itLong } from '../size.ts';
-import { type Folder, inFolder } from './call-cli.ts';
+import { type Folder, inFolder, inFolderWithSharedPlugins } from './call-cli.ts';
 import { RINGS } from './sample-files.ts';
 
 const SWEEP = ['--set', 'size=1 KiB .. 64 MiB by *2', '--set', 'alg=[ring, ring(order: rank)]'];
 const FILES = { 'rings.syncline': RINGS };
 
-async function runShards({ call }: Folder, count: number, ...more: readonly string[]): Promise<void> {
+async function runShards({ call }: Folder, count: number): Promise<void> {
   for (let index = 0; index < count; index++) {
-    const args = ['run', 'rings.syncline', ...SWEEP, '--shard', `${index}/${count}`, '--out', 'parts', ...more];
+    const args = ['run', 'rings.syncline', ...SWEEP, '--shard', `${index}/${count}`, '--out', 'parts'];
     const { code, stdout, stderr } = await call(args);
     assert.deepEqual([code, stdout], [0, ''], stderr);
   }
 }
 
+let filesWithShards: Readonly<Record<string, string>> | undefined;
+
+/** Provides a new folder with three shards in `parts`. They are computed once, because each needs its own process. */
+async function inFolderWithShards(use: (folder: Folder) => Promise<void>): Promise<void> {
+  if (filesWithShards) return inFolder(filesWithShards, use);
+  return inFolder(FILES, async (folder) => {
+    await runShards(folder, 3);
+    const parts = path.join(folder.path, 'parts');
+    const shards = readdirSync(parts).map((name) => [`parts/${name}`, readFileSync(path.join(parts, name), 'utf8')]);
+    filesWithShards = { ...FILES, ...Object.fromEntries(shards) };
+    await use(folder);
+  });
+}
+
 describe('syncline run --shard', () => {
   itLong('writes parts that `merge` joins to the bytes of a single run, with claims', () =>
-    inFolder(FILES, async (folder) => {
+    inFolderWithShards(async (folder) => {
       const { call, path: at } = folder;
       const whole = await call(['run', 'rings.syncline', ...SWEEP, '--out', 'whole']);
-      await runShards(folder, 3);
       const merged = await call(['merge', 'parts', '--out', 'merged']);
       assert.equal(merged.code, 1, 'a claim does not hold');
       assert.equal(merged.stdout, whole.stdout);
@@ -38,20 +51,23 @@ describe('syncline run --shard', () => {
   );
 
   itLong('lets `merge` draw charts of plugins, with the same result as a single run', () =>
-    inFolder({ 'a.syncline': RINGS.replace('  expect', '  chart crookedChart(y: time)\n  expect') }, async (folder) => {
-      const run = ['--plugin', path.resolve('test/fixtures/plugins/crooked.mjs'), 'run', 'a.syncline', '--out'];
-      await folder.call([...run, 'whole']);
-      for (const shard of ['0/2', '1/2']) await folder.call([...run, 'parts', '--shard', shard]);
-      const merged = await folder.call([...run.slice(0, 2), 'merge', 'parts']);
-      assert.equal(merged.code, 1, merged.stderr);
-      const [one, other] = ['whole', 'parts'].map((name) =>
-        readFileSync(path.join(folder.path, name, 'rings.jsonl'), 'utf8'),
-      );
-      assert.match(one, /"type":"chart","experiment":"rings","chart":0,"model":{"kind":"line"/);
-      assert.equal(other, one);
-      const without = await folder.call(['merge', 'parts', '--force']);
-      assert.match(without.stderr, /rings: there is no chart `crookedChart`/);
-    }),
+    inFolderWithSharedPlugins(
+      { 'a.syncline': RINGS.replace('  expect', '  chart crookedChart(y: time)\n  expect') },
+      async (folder) => {
+        const run = ['--plugin', path.resolve('test/fixtures/plugins/crooked.mjs'), 'run', 'a.syncline', '--out'];
+        await folder.call([...run, 'whole']);
+        for (const shard of ['0/2', '1/2']) await folder.call([...run, 'parts', '--shard', shard]);
+        const merged = await folder.call([...run.slice(0, 2), 'merge', 'parts']);
+        assert.equal(merged.code, 1, merged.stderr);
+        const [one, other] = ['whole', 'parts'].map((name) =>
+          readFileSync(path.join(folder.path, name, 'rings.jsonl'), 'utf8'),
+        );
+        assert.match(one, /"type":"chart","experiment":"rings","chart":0,"model":{"kind":"line"/);
+        assert.equal(other, one);
+        const without = await folder.call(['merge', 'parts', '--force']);
+        assert.match(without.stderr, /rings: there is no chart `crookedChart`/);
+      },
+    ),
   );
 
   itLong('lets `merge` write a table for each experiment', () =>
@@ -69,28 +85,25 @@ describe('syncline run --shard', () => {
   );
 
   itLong('names a missing shard, and asks to try again', () =>
-    inFolder(FILES, async (folder) => {
-      await runShards(folder, 4);
-      rmSync(path.join(folder.path, 'parts/rings.2-of-4.jsonl'));
+    inFolderWithShards(async (folder) => {
+      rmSync(path.join(folder.path, 'parts/rings.1-of-3.jsonl'));
       const { code, stdout, stderr } = await folder.call(['merge', 'parts']);
-      assert.deepEqual([code, stdout, stderr], [75, '', 'error: rings: 1 of 4 shards missing: 2\n']);
+      assert.deepEqual([code, stdout, stderr], [75, '', 'error: rings: 1 of 3 shards missing: 1\n']);
     }),
   );
 
   itLong('counts an incomplete shard as missing', () =>
-    inFolder(FILES, async (folder) => {
-      await runShards(folder, 2);
-      const file = path.join(folder.path, 'parts/rings.1-of-2.jsonl');
+    inFolderWithShards(async (folder) => {
+      const file = path.join(folder.path, 'parts/rings.1-of-3.jsonl');
       writeFileSync(file, readFileSync(file, 'utf8').slice(0, -200));
       assert.equal((await folder.call(['merge', 'parts'])).code, 75);
     }),
   );
 
   itLong('refuses shards of another text, another division, and two that differ', () =>
-    inFolder(FILES, async (folder) => {
+    inFolderWithShards(async (folder) => {
       const { call, path: at } = folder;
-      await runShards(folder, 2);
-      const [first, second] = [0, 1].map((index) => path.join(at, `parts/rings.${index}-of-2.jsonl`));
+      const [first, second] = [0, 1].map((index) => path.join(at, `parts/rings.${index}-of-3.jsonl`));
       copyFileSync(first, path.join(at, 'parts/again.jsonl'));
       assert.equal((await call(['merge', 'parts'])).code, 1, 'the same twice is no harm');
       const text = readFileSync(first, 'utf8');
@@ -99,7 +112,7 @@ describe('syncline run --shard', () => {
       assert.equal(doubled.code, 2);
       assert.match(
         doubled.stderr,
-        /shard 0\/2 appears twice, with different results: `parts[\\/]again.jsonl`, `parts[\\/]rings/,
+        /shard 0\/3 appears twice, with different results: `parts[\\/]again.jsonl`, `parts[\\/]rings/,
       );
       rmSync(path.join(at, 'parts/again.jsonl'));
       writeFileSync(second, readFileSync(second, 'utf8').replace('"seed":0', '"seed":7'));
@@ -107,7 +120,7 @@ describe('syncline run --shard', () => {
       assert.equal(foreign.code, 2);
       assert.match(
         foreign.stderr,
-        /`parts[\\/]rings.1-of-2.jsonl` does not belong to `parts[\\/]rings.0-of-2.jsonl`: its seed is 7, not 0/,
+        /`parts[\\/]rings.1-of-3.jsonl` does not belong to `parts[\\/]rings.0-of-3.jsonl`: its seed is 7, not 0/,
       );
       appendFileSync(second, 'no record\n\n{}\n');
       assert.equal((await call(['merge', 'parts'])).code, 2);

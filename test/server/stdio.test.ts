@@ -40,7 +40,6 @@ const published = (server: PlainClient, meets: (params: Published) => boolean): 
 const at = (line: number, character: number) => ({ textDocument: { uri: URI }, position: { line, character } });
 
 describe('the language server over standard streams', () => {
-  // A process that loads all sources.
   const servers: PlainClient[] = [];
   const start = (...args: string[]): PlainClient => {
     const server = startServer(args);
@@ -51,9 +50,19 @@ describe('the language server over standard streams', () => {
     for (const { child } of servers.splice(0)) child.kill('SIGKILL');
   });
 
+  let shared: PlainClient | undefined;
+  /** One server with default options. Each test must use its own URIs, because earlier notifications are kept. */
+  async function sharedServer(): Promise<PlainClient> {
+    if (!shared) {
+      shared = startServer(['--stdio']);
+      await initialized(shared);
+    }
+    return shared;
+  }
+  after(() => shared?.child.kill('SIGKILL'));
+
   itLong('responds with an error to an invalid request', async () => {
-    const server = start('--stdio');
-    await initialized(server);
+    const server = await sharedServer();
     const nowhere = { textDocument: { uri: 'file:///nowhere.syncline' }, position: { line: 0, character: 0 } };
     await assert.rejects(server.request('textDocument/hover', nowhere), /No document found/);
   });
@@ -62,8 +71,8 @@ describe('the language server over standard streams', () => {
     const text =
       'experiment sizes {\n  allreduce size on ring(4, bandwidth: 1 GB/s) using ring\n  vary size = [1 MiB, 2 MiB]\n}\n';
     const titles = async (options?: object) => {
-      const server = start('--stdio');
-      await initialized(server, options);
+      const server = options ? start('--stdio') : await sharedServer();
+      if (options) await initialized(server, options);
       server.notify('textDocument/didOpen', { textDocument: { uri: URI, languageId: 'syncline', version: 1, text } });
       const lenses = await server.request('textDocument/codeLens', { textDocument: { uri: URI } });
       return (lenses as { command: { title: string } }[]).map(({ command }) => command.title);
@@ -74,8 +83,7 @@ describe('the language server over standard streams', () => {
   });
 
   itLong('sends diagnostics under the URI as the editor spelled it', async () => {
-    const server = start('--stdio');
-    await initialized(server);
+    const server = await sharedServer();
     for (const uri of ['file:///C:/runs/a.syncline', 'file:///c%3A/runs/b.syncline', 'file:///C:/runs/c(1).syncline']) {
       server.notify('textDocument/didOpen', { textDocument: { uri, languageId: 'syncline', version: 1, text: TEXT } });
       const found = await published(server, (sent) => decodeURIComponent(sent.uri).endsWith(uri.split('/runs')[1]));
@@ -84,6 +92,7 @@ describe('the language server over standard streams', () => {
   });
 
   itLong('responds to a completion request directly after a text was opened', async () => {
+    // A new server, so that the first request also arrives during its start.
     const server = start('--stdio');
     await initialized(server);
     for (let n = 0; n < cases(20); n++) {
@@ -174,8 +183,7 @@ describe('the language server over standard streams', () => {
       published(server, (found) => {
         return found.uri === uri && found.diagnostics.map(({ code }) => code).join() === expected.join();
       });
-    const server = start('--stdio');
-    await initialized(server);
+    const server = await sharedServer();
     const text = 'topology pair = fromFile("./pair.dat", bandwidth: 4 GB/s)\n';
     server.notify('textDocument/didOpen', { textDocument: { uri, languageId: 'syncline', version: 1, text } });
     await codes('file/not-found');

@@ -7,10 +7,11 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { build } from 'esbuild';
 import { CATEGORY_NAMES } from '../../../runtime/api/categories.ts';
 import { ENTRIES } from '../../../runtime/sdk/entries.ts';
 import { bundle } from '../../bundles.ts';
-import { inFolder } from '../../cli/call-cli.ts';
+import { inFolder, inFolderWithSharedPlugins } from '../../cli/call-cli.ts';
 import { installPackage } from '../../link-folder.ts';
 import { itLong } from '../../size.ts';
 
@@ -86,14 +87,22 @@ const passed = new Set();
 let kind;
 globalThis.describe = (title, suite) => { kind = title; suite(); };
 globalThis.it = (title, check) => { check(); passed.add(kind); };
-conformance({ apiVersion: 1, kinds });
+// The tests in test/conformance use all examples of the original kinds.
+conformance({ apiVersion: 1, kinds: kinds.map((kind) => ({ ...kind, examples: kind.examples.slice(0, 1) })) });
 console.log([...passed].join());`;
     return inFolder({ ...files, 'package.json': '{ "type": "module" }', 'test.js': test }, async ({ path: folder }) => {
       bundle('plugin.js');
       installPackage(folder);
-      const { stdout, stderr } = spawnSync(process.execPath, ['--import', 'tsx', path.join(folder, 'test.js')], {
-        encoding: 'utf8',
+      // A loader for TypeScript would also process the bundles of the package.
+      const outfile = path.join(folder, 'compiled.js');
+      await build({
+        entryPoints: [path.join(folder, 'test.js')],
+        outfile,
+        bundle: true,
+        format: 'esm',
+        packages: 'external',
       });
+      const { stdout, stderr } = spawnSync(process.execPath, [outfile], { encoding: 'utf8' });
       assert.equal(stdout, 'optimizer adam,algorithm halvingDoubling,topology torus,topology h100\n', stderr);
     });
   });
@@ -145,11 +154,14 @@ experiment pretraining {
 }
 `;
     const unfit = 'experiment e { train network([mydense(5, 3)], data: iris) with sgd(lr: 1) for 1 steps }';
-    return inFolder({ ...all, 'plugin.js': plugin, 'a.syncline': text, 'b.syncline': unfit }, async ({ call }) => {
-      const { code, stdout, stderr } = await call(['test', '--plugin', './plugin.js', 'a.syncline']);
-      assert.equal(code, 0, stdout + stderr);
-      const checked = await call(['check', '--plugin', './plugin.js', 'b.syncline']);
-      assert.match(checked.stdout, /error\[problem\/layers\]: layer 1, `mydense\(5, 3\)`, takes 5 \w+, found 4/);
-    });
+    return inFolderWithSharedPlugins(
+      { ...all, 'plugin.js': plugin, 'a.syncline': text, 'b.syncline': unfit },
+      async ({ call }) => {
+        const { code, stdout, stderr } = await call(['test', '--plugin', './plugin.js', 'a.syncline']);
+        assert.equal(code, 0, stdout + stderr);
+        const checked = await call(['check', '--plugin', './plugin.js', 'b.syncline']);
+        assert.match(checked.stdout, /error\[problem\/layers\]: layer 1, `mydense\(5, 3\)`, takes 5 \w+, found 4/);
+      },
+    );
   });
 });
