@@ -1,8 +1,10 @@
 /** A client of the Debug Adapter Protocol, which talks to `syncline dap` as an editor does. */
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import type { Readable, Writable } from 'node:stream';
 import type { DebugProtocol as Protocol } from '@vscode/debugprotocol';
 import { bundle } from '../../bundles.ts';
 
@@ -12,13 +14,30 @@ export interface Wanted extends Omit<Protocol.SourceBreakpoint, 'line'> {
   readonly file?: string;
 }
 
+/** The streams of a running debug adapter. */
+export interface Adapter {
+  readonly stdin: Writable;
+  readonly stdout: Readable;
+  /** Present if the adapter has its own process. */
+  readonly exited?: Promise<unknown>;
+}
+
+function spawnAdapter(): Adapter {
+  const child = spawn(process.execPath, [bundle('cli.cjs'), 'dap'], { stdio: ['pipe', 'pipe', 'inherit'] });
+  return { stdin: child.stdin, stdout: child.stdout, exited: once(child, 'exit') };
+}
+
 const MAIN = 'main.syncline';
 
-export function startAdapter(text: string, others: Readonly<Record<string, string>> = {}) {
+export function startAdapter(
+  text: string,
+  others: Readonly<Record<string, string>> = {},
+  connect: (folder: string) => Adapter = spawnAdapter,
+) {
   const folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'syncline-dap-')));
   const files: Readonly<Record<string, string>> = { ...others, [MAIN]: text };
   for (const [name, content] of Object.entries(files)) writeFileSync(path.join(folder, name), content);
-  const adapter = spawn(process.execPath, [bundle('cli.cjs'), 'dap'], { stdio: ['pipe', 'pipe', 'inherit'] });
+  const adapter = connect(folder);
   const waiting = new Map<number, (response: Protocol.Response) => void>();
   const events: Protocol.Event[] = [];
   let onHalt: ((event: Protocol.Event) => void) | undefined;
@@ -40,10 +59,11 @@ export function startAdapter(text: string, others: Readonly<Record<string, strin
 
   function request(command: string, args: object = {}): Promise<Protocol.Response['body']> {
     const json = JSON.stringify({ seq, type: 'request', command, arguments: args });
-    adapter.stdin.write(`Content-Length: ${Buffer.byteLength(json)}\r\n\r\n${json}`);
-    return new Promise((resolve, reject) =>
-      waiting.set(seq++, ({ success, body, message }) => (success ? resolve(body) : reject(new Error(message)))),
-    );
+    return new Promise((resolve, reject) => {
+      // An adapter in this process can respond before `write` returns.
+      waiting.set(seq++, ({ success, body, message }) => (success ? resolve(body) : reject(new Error(message))));
+      adapter.stdin.write(`Content-Length: ${Buffer.byteLength(json)}\r\n\r\n${json}`);
+    });
   }
 
   /** The frames of a thread, as `name: text of the line`. Later questions are about the innermost one. */
@@ -110,9 +130,8 @@ export function startAdapter(text: string, others: Readonly<Record<string, strin
     last: (name: string) => events.findLast(({ event }) => event === name)?.body,
     output: (): string => events.flatMap(({ event, body }) => (event === 'output' ? [body.output] : [])).join(''),
     async close(): Promise<void> {
-      const ended = new Promise((resolve) => adapter.once('exit', resolve));
       await request('disconnect');
-      await ended;
+      await adapter.exited;
       rmSync(folder, { recursive: true, force: true });
     },
   };

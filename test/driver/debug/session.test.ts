@@ -1,6 +1,9 @@
 /** Drives `syncline dap` over the protocol. */
 
 import assert from 'node:assert/strict';
+import { PassThrough } from 'node:stream';
+import { SynclineDebugSession } from '../../../driver/debug/session.ts';
+import { testEnvironment } from '../../cli/call-cli.ts';
 import { itLong } from '../../size.ts';
 import { startAdapter } from './dap-client.ts';
 
@@ -25,6 +28,20 @@ const TRACKING = `optimizer tracking(lr: positive) {
   measure gap = norm(average(y) - average(g))
 }
 `;
+
+/** Runs the adapter in this process, which saves the start of two others. The debugged run still has its own thread. */
+function startInProcess(text: string, others?: Readonly<Record<string, string>>) {
+  return startAdapter(text, others, (folder) => {
+    const environment = testEnvironment(folder, () => assert.fail('expected no plugins'));
+    const session = new SynclineDebugSession(environment, []);
+    const stdin = new PassThrough();
+    const stdout = new PassThrough();
+    // Otherwise, `disconnect` would end this process.
+    session.setRunAsServer(true);
+    session.start(stdin, stdout);
+    return { stdin, stdout };
+  });
+}
 
 describe('syncline dap', () => {
   let client: ReturnType<typeof startAdapter>;
@@ -71,7 +88,7 @@ describe('syncline dap', () => {
     const library = 'fn total(k: count) {\n  if k == 0 { return 0 }\n  let rest = total(k - 1)\n  return k + rest\n}\n';
     const text = `import "./library.syncline"\n${SETUP}algorithm a {\n  let sum = total(2)\n  run allreduce 0 on 0 ..< n using direct\n}
       experiment e { allreduce 1 MiB on pod using a }`;
-    client = startAdapter(text, { 'library.syncline': library });
+    client = startInProcess(text, { 'library.syncline': library });
     await client.start([{ at: 'let sum' }]);
     assert.match(await client.move('stepIn'), /total.*if k == 0/);
     assert.match(await client.move('next'), /let rest/);
@@ -90,7 +107,7 @@ describe('syncline dap', () => {
         x = x - rate * g / k
       }
     }\n`;
-    client = startAdapter(SETUP + method + train('o'));
+    client = startInProcess(SETUP + method + train('o'));
     assert.match(await client.start([{ at: 'let (g, rate)' }, { at: 'x = x - rate' }]), /^breakpoint/);
     assert.match(await client.move('continue'), /x = x - rate/);
     assert.equal((await client.variables('Variables')).k, '3');
@@ -98,7 +115,7 @@ describe('syncline dap', () => {
   });
 
   itLong('stops once at an update in an algorithm', async () => {
-    client = startAdapter(`${SETUP}algorithm a {
+    client = startInProcess(`${SETUP}algorithm a {
       let hits = [0]
       hits[floor(random())] += 1
       run allreduce 0 on 0 ..< n using direct
@@ -109,7 +126,7 @@ describe('syncline dap', () => {
   });
 
   itLong('stops once at an update, and reads chains and the vectors of `zip`', async () => {
-    client = startAdapter(`optimizer o {
+    client = startInProcess(`optimizer o {
       for (w, g) in zip([0.5], [gradient]) {
         x[floor(random())] += 1
         x -= w * g
@@ -125,7 +142,7 @@ describe('syncline dap', () => {
     const functions = `fn halved(v: vector) {\n  let half = v / 2\n  return half\n}
       fn bits(k: count) {\n  let count = 0\n  while 2 ^ count <= k { count = count + 1 }\n  return count\n}
       optimizer o { x = x - 0.1 * average(halved(gradientAt(x))) / bits(step + 1) }\n`;
-    client = startAdapter(SETUP + functions + train('o'));
+    client = startInProcess(SETUP + functions + train('o'));
     const stop = await client.start([
       { at: 'return half', condition: 'step == 0 and worker == 2' },
       { at: 'return count', condition: 'k == 4' },
@@ -146,11 +163,11 @@ describe('syncline dap', () => {
       train softmaxRegression(iris, batch: 4) with damped
         across workers(4, computeTime: exponential(10 ms), barrier: asynchronous) for ${steps} steps
     }`;
-    client = startAdapter(text(7));
+    client = startInProcess(text(7));
     await client.start([]);
     const { metrics } = client.last('results');
     await client.close();
-    client = startAdapter(text(20));
+    client = startInProcess(text(20));
     assert.match(await client.start([{ at: 'x = x', condition: 'step == 7 or step == 12' }]), /^breakpoint, worker 4,/);
     assert.deepEqual((await client.request('threads')).threads[4], { id: 5, name: 'server' });
     await client.move('continue');
@@ -173,7 +190,7 @@ describe('syncline dap', () => {
   });
 
   itLong('shows the value that a `measure` line has just computed', async () => {
-    client = startAdapter(
+    client = startInProcess(
       `${SETUP}optimizer o {\nmeasure m = 10 * step + worker\nx = x - 0.1 * average(gradientAt(x))\n}\n${train('o')}`,
     );
     await client.start([{ at: 'x = x', condition: 'step == 3 and worker == 2' }]);
@@ -181,7 +198,7 @@ describe('syncline dap', () => {
   });
 
   itLong('goes back beyond the moments that it has kept', async () => {
-    client = startAdapter(SETUP + TRACKING + train('tracking(lr: 0.001)', 1000));
+    client = startInProcess(SETUP + TRACKING + train('tracking(lr: 0.001)', 1000));
     await client.start([{ at: 'last = g', condition: 'step == 5 or step == 900' }]);
     const early = await client.evaluate('x[0]');
     await client.move('continue');
@@ -209,7 +226,7 @@ optimizer plain {
   x = inner(x, average(sent))
 }
 `;
-    client = startAdapter(`import "./lib.syncline"\n${SETUP}${outer}${train('outer')}`, { 'lib.syncline': library });
+    client = startInProcess(`import "./lib.syncline"\n${SETUP}${outer}${train('outer')}`, { 'lib.syncline': library });
     await client.start([{ at: 'let g', condition: 'step == 0 and worker == 1' }]);
     assert.equal(await client.move('stepIn'), 'step, worker 1, uneven (step 0): state x = zeros(3)');
     assert.equal(await client.move('stepOut'), 'step, worker 1, outer (step 0): let sent = compress(twice(g))');
@@ -229,7 +246,7 @@ optimizer plain {
   it('shows vectors by layer', async () => {
     const layered = 'optimizer layered {\n  for each layer {\n    x = x - 0.1 * gradient\n  }\n}\n';
     const problem = 'problem two { state w = normal(3, 4)  state b = normal(3)  loss = sum(w ^ 2) + sum(b ^ 2) }\n';
-    client = startAdapter(SETUP + problem + layered + train('layered', 2, 'two'));
+    client = startInProcess(SETUP + problem + layered + train('layered', 2, 'two'));
     await client.start([{ at: 'for each' }]);
     const layers = Object.values(await client.variables('Variables', 'gradient', 'layers'));
     await client.move('next');
@@ -238,7 +255,7 @@ optimizer plain {
   });
 
   itLong('says that a breakpoint is never reached, unless a body of the point calls its function', async () => {
-    client = startAdapter(`fn ofColumn(k: count) { return k + 1 }
+    client = startInProcess(`fn ofColumn(k: count) { return k + 1 }
 fn ofArgument(k: count) = k + 2
 fn ofBody(k: count) { return k + 3 }
 optimizer first(k: count) { x = x - gradient / ofBody(k) }
@@ -262,7 +279,7 @@ experiment e {
   });
 
   itLong('prints logpoints, and says why a breakpoint is not valid', async () => {
-    client = startAdapter(SETUP + TRACKING + train('tracking(lr: 0.1)', 2));
+    client = startInProcess(SETUP + TRACKING + train('tracking(lr: 0.1)', 2));
     await client.launch();
     const bound = await client.setBreakpoints([
       { at: 'last = g', logMessage: 'g is {g[0]}', condition: 'step == 0 and worker > 1' },
@@ -289,7 +306,7 @@ experiment e {
   x = x - 0.1 * average(gradientAt(x))
 }
 `;
-    client = startAdapter(SETUP + failing + train('failing'));
+    client = startInProcess(SETUP + failing + train('failing'));
     assert.equal(await client.start([]), 'exception, worker 3, failing (step 1): v = sqrt(v - 0.3 * worker)');
     assert.match(
       (await client.request('exceptionInfo')).description,
@@ -304,7 +321,7 @@ experiment e {
   });
 
   itLong('draws what a topology has built and what an incorrect algorithm has sent', async () => {
-    client = startAdapter(`fn next(r: real, n: count) = (r + 1) mod n
+    client = startInProcess(`fn next(r: real, n: count) = (r + 1) mod n
 topology loop(n: count) {
   node gpu[n]
   for i in 0 ..< n {
@@ -341,7 +358,7 @@ experiment e {
   });
 
   itLong('stops in a called algorithm, and shows the chunks after the call', async () => {
-    client = startAdapter(`algorithm swap {
+    client = startInProcess(`algorithm swap {
   step {
     reduce 0 from 0 to 1 via shortestPath(0, 1)
     reduce 0 from 1 to 0
@@ -365,7 +382,7 @@ experiment e { allreduce 8 MB on ring(4, bandwidth: 1 GB/s) using own }`);
 
   itLong('debugs a search at its first values', async () => {
     const search = train('tracking(lr: rate)').replace('steps', 'steps\nsearch rate = 0.01 .. 1 log\nminimize gap');
-    client = startAdapter(SETUP + TRACKING + search);
+    client = startInProcess(SETUP + TRACKING + search);
     assert.match(await client.start([], { stopOnEntry: true }), /^entry/);
     assert.equal(await client.evaluate('lr'), '0.01');
   });
