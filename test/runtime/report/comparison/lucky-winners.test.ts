@@ -1,7 +1,11 @@
 /** How often the answer names a winner among two methods that are equal in distribution, and among two that differ. */
 import assert from 'node:assert/strict';
+import type { Experiment } from '../../../../runtime/api/plan.ts';
+import { roundSample } from '../../../../runtime/api/training.ts';
 import { sampleMean } from '../../../../runtime/base/numbers/sample-mean.ts';
+import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
+import type { PointRunner } from '../../../../runtime/operations/run-point.ts';
 import { searchInThread } from '../../../../runtime/operations/search/search-in-thread.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { compareScores, type Score } from '../../../../runtime/report/comparison/verdict.ts';
@@ -12,6 +16,10 @@ import { IS_EXHAUSTIVE, itLong } from '../../../size.ts';
 import { reportOf } from '../report-of.ts';
 
 const TRIALS = 200;
+/** The number of trials in which synthetic runs are compared with real ones. */
+const COMPARED_TRIALS = 5;
+const CURVATURES = [1, 1, 0.5, 0.5];
+const TARGET_LOSS = 0.03;
 
 /** They use different halves of one normal vector. */
 const EQUAL_METHODS = `
@@ -24,7 +32,7 @@ optimizer B(lr: positive) {
   x = x - lr * (gradient + 0.5 * vector([e[4], e[5], e[6], e[7]]))
 }`;
 
-const train = (rest: string): string => `train quadratic([1, 1, 0.5, 0.5]) with m ${rest}`;
+const train = (rest: string): string => `train quadratic([${CURVATURES}]) with m ${rest}`;
 const METHODS = 'vary m = [A(0.3), B(0.3)]';
 const FIXED = [train('for 20 steps'), METHODS];
 const TUNED = [train('for 20 steps'), 'vary m = [A(lr), B(lr)]'];
@@ -33,7 +41,7 @@ const RATES = 'lr = 0.05 .. 0.8 by *2';
 const SETUPS: Readonly<Record<string, readonly string[]>> = {
   'one seed': FIXED,
   'five seeds': [...FIXED, 'repeat 5'],
-  'some misses': [train('until loss <= 0.03 within 25 steps'), METHODS, 'repeat 5'],
+  'some misses': [train(`until loss <= ${TARGET_LOSS} within 25 steps`), METHODS, 'repeat 5'],
   ...(IS_EXHAUSTIVE && {
     curves: [...FIXED, 'repeat 5', 'chart line(x: step, y: loss, series: m)'],
     'no band': [...FIXED, 'repeat 5', 'chart bar(x: m, y: loss, band: none)'],
@@ -44,33 +52,79 @@ const SETUPS: Readonly<Record<string, readonly string[]>> = {
   }),
 };
 
-/** The winners that answers name without a caveat, in trials with disjoint seeds. */
-async function plainWinners(lines: readonly string[]): Promise<readonly unknown[]> {
-  const planned = await anyExperimentOf(`${EQUAL_METHODS}\nexperiment e {\n${lines.join('\n')}\n}`);
+/** Computes the losses of `A` and `B` directly, with the random numbers of a real run and at a fraction of its cost. */
+const runSynthetic: PointRunner = (spec) => {
+  assert.ok(spec.sentence === 'train');
+  const { optimizer, seed, stop } = spec;
+  const lr = Number(optimizer.args.lr);
+  const random = createStream(seed, 0, 'noise');
+  const noise = new Float64Array(2 * CURVATURES.length);
+  const offset = optimizer.kind === 'A' ? 0 : CURVATURES.length;
+  const x = CURVATURES.map(() => 1);
+  const currentLoss = (): number => x.reduce((sum, value, i) => sum + (CURVATURES[i] * value ** 2) / 2, 0);
+
+  const losses = [currentLoss()];
+  for (let step = 0; step < stop.maxSteps; step++) {
+    random.fillNormal(noise);
+    for (let i = 0; i < x.length; i++) x[i] -= lr * (CURVATURES[i] * x[i] + 0.5 * noise[offset + i]);
+    losses.push(currentLoss());
+    if (stop.until && currentLoss() <= TARGET_LOSS) break;
+  }
+  return {
+    ok: true,
+    metrics: { loss: currentLoss(), steps: losses.length - 1, diverged: 0 },
+    kept: {
+      course: { steps: [...losses.keys()], values: { loss: losses.map(roundSample) } },
+      randomMetrics: stop.until ? ['loss', 'steps'] : ['loss'],
+    },
+  };
+};
+
+const planOf = (lines: readonly string[]): Promise<Experiment> =>
+  anyExperimentOf(`${EQUAL_METHODS}\nexperiment e {\n${lines.join('\n')}\n}`);
+
+/** Trials have disjoint seeds. Without `runPoint`, the runs are real trainings. */
+function answerOf(planned: Experiment, trial: number, runPoint?: PointRunner) {
+  const experiment = { ...planned, seed: 1000 * trial };
+  const run = experiment.search ? searchInThread : runExperiment;
+  const records = [...run(experiment, builtinCatalog, { runPoint })];
+  return createReport(experiment, records).answer ?? assert.fail('there is no answer');
+}
+
+/** The winners that answers name without a caveat. */
+function plainWinners(planned: Experiment, runPoint?: PointRunner): readonly unknown[] {
   const winners = Array.from({ length: TRIALS }, (_, trial) => {
-    const experiment = { ...planned, seed: 1000 * trial };
-    const records = [...(experiment.search ? searchInThread : runExperiment)(experiment, builtinCatalog)];
-    const { text, sentences = [] } = createReport(experiment, records).answer ?? assert.fail('there is no answer');
+    const { text, sentences = [] } = answerOf(planned, trial, runPoint);
     const named = sentences.find(({ data }) => data?.winner);
     return text.includes('one seed') ? undefined : named?.data?.winner;
   });
   return winners.filter(Boolean);
 }
 
+function assertSyntheticAnswersAreReal(planned: Experiment): void {
+  for (let trial = 0; trial < COMPARED_TRIALS; trial++) {
+    assert.equal(answerOf(planned, trial, runSynthetic).text, answerOf(planned, trial).text);
+  }
+}
+
 describe(`of ${TRIALS} comparisons`, () => {
+  const runPoint = IS_EXHAUSTIVE ? undefined : runSynthetic;
   for (const [name, lines] of Object.entries(SETUPS)) {
     itLong(`of equal methods with ${name}, at most 8 % name a winner without a caveat`, async () => {
-      const { length } = await plainWinners(lines);
+      const planned = await planOf(lines);
+      if (runPoint) assertSyntheticAnswersAreReal(planned);
+      const { length } = plainWinners(planned, runPoint);
       assert.ok(length <= 0.08 * TRIALS, `${length} winners`);
     });
   }
 
   itLong('of different methods, at least 95 % find the winner', async () => {
-    const winners = await plainWinners([
+    const planned = await planOf([
       'train quadratic(dimension: 20, condition: 2, noise: 0.5) with m for 30 steps',
       'vary m = [sgd(0.3), sgd(0.36)]',
       'repeat 5',
     ]);
+    const winners = plainWinners(planned);
     assert.deepEqual([...new Set(winners)], ['sgd(0.3)']);
     assert.ok(winners.length >= 0.95 * TRIALS, `${winners.length} winners`);
   });
