@@ -6,6 +6,7 @@ import { exprOfKind } from '../../runtime/base/expr/expr-of-value.ts';
 import { specializeText } from '../../runtime/bodies/methods/specialize-text.ts';
 import { argumentFor, headsOf } from '../../runtime/bodies/written-heads.ts';
 import { expand } from '../../runtime/operations/expand.ts';
+import type { PointResult } from '../../runtime/operations/point-result.ts';
 import { createPointRunner } from '../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { analyze, fullText } from '../language/marks.ts';
@@ -13,7 +14,10 @@ import { IS_EXHAUSTIVE, sample, sampleGenerated } from '../size.ts';
 import { CALLS, GAME, NETWORK, OTHER_INTERFACE, PROBLEMS, SETTINGS, type Setting } from './texts/cases.ts';
 
 const OPTIMIZERS = builtinCatalog.kinds.filter(({ category }) => category === 'optimizer');
-const run = createPointRunner(builtinCatalog);
+const runPoint = createPointRunner(builtinCatalog);
+
+/** Only final values are compared, so the run records no curve. */
+const run = ({ course: _, ...spec }: TrainSpec): PointResult => runPoint(spec);
 
 const namesOf = (args: string): readonly string[] => args.replace(/\([^()]*\)/g, '').match(/\w+(?=:)/g) ?? [];
 
@@ -35,7 +39,7 @@ async function specsOf(declarations: string, experiments: readonly string[]): Pr
   return planned!.plan.experiments.map((one) => expand(one)[0].spec as TrainSpec);
 }
 
-function specsOfCall({ name, written = '', params }: AnyDescriptor, args: string): Promise<readonly TrainSpec[]> {
+function analyzeCall({ name, written = '', params }: AnyDescriptor, args: string): Promise<readonly TrainSpec[]> {
   const head = headsOf(written).find((one) =>
     namesOf(args).every((given) => one.params.some((param) => argumentFor(param.name) === given)),
   );
@@ -49,11 +53,20 @@ function specsOfCall({ name, written = '', params }: AnyDescriptor, args: string
   );
 }
 
+const analyzedCalls = new Map<string, Promise<readonly TrainSpec[]>>();
+
+/** The runs of the built-in kind and of its text. Tests share them, because an analysis takes as long as several runs. */
+function specsOfCall(kind: AnyDescriptor, args: string): Promise<readonly TrainSpec[]> {
+  const call = `${kind.name}(${args})`;
+  const specs = analyzedCalls.get(call) ?? analyzeCall(kind, args);
+  analyzedCalls.set(call, specs);
+  return specs;
+}
+
 const isNear = (a: number, b: number): boolean => Math.abs(a - b) <= 1e-9 * Math.max(1, Math.abs(b));
 
 /** Nothing differs if the built-in kind refuses the setting. */
-function differences(builtIn: TrainSpec, text: TrainSpec): readonly WrittenDifference['in'][] {
-  const expected = run(builtIn);
+function differences(expected: PointResult, text: TrainSpec): readonly WrittenDifference['in'][] {
   if (!expected.ok) return [];
   const found = run(text);
   if (!found.ok) return ['support'];
@@ -108,7 +121,7 @@ describe('the text of a built-in optimizer', () => {
           const { workers, overlap, algorithm } = teams[k];
           const around = { workers, overlap, algorithm: builtIn.algorithm && algorithm };
           const names = ['count', ...namesOf(setting.workers), ...(overlap ? ['overlap'] : [])];
-          for (const found of differences({ ...builtIn, ...around }, { ...text, ...around })) {
+          for (const found of differences(run({ ...builtIn, ...around }), { ...text, ...around })) {
             const reasons = stated.filter(
               (one) =>
                 one.in === found &&
@@ -130,8 +143,10 @@ describe('the text of a built-in optimizer', () => {
         const [builtIn, text] = await specsOfCall(kind, given);
         const body = specializeText(text.optimizer.body!, kind.params, exprOfKind(builtIn.optimizer).args);
         const left = Object.fromEntries(Object.entries(text.optimizer.args).filter(([name]) => name in body.params));
-        assert.deepEqual(differences(text, { ...text, optimizer: { ...text.optimizer, args: left, body } }), [], given);
-        assert.ok(run(text).ok, given);
+        const folded = { ...text, optimizer: { ...text.optimizer, args: left, body } };
+        const expected = run(text);
+        assert.ok(expected.ok, given);
+        assert.deepEqual(differences(expected, folded), [], given);
       }
     });
   }

@@ -54,11 +54,12 @@ export const OTHER_INTERFACE = ['feedbackAlignment', 'labelNoise', 'manifoldNetw
 
 /** The gradient of each matrix determines all of its eigenvectors, as SOAP needs. */
 export const NETWORK =
-  'network([dense(4, 3, biases: true), activation(tanh), dense(3, 3, biases: true)], data: iris, batch: 8)';
+  'network([dense(4, 3, biases: true), activation(tanh), dense(3, 3, biases: true)], data: iris, batch: 8, measured: 4)';
 
 /** For the optimizers that cannot train `NETWORK`, and for DiLoCo, whose times agree if its fragments are equal. */
 export const PROBLEMS: Readonly<Record<string, string>> = {
-  diloco: 'network([dense(4, 3, biases: false), activation(tanh), dense(3, 3, biases: true)], data: iris, batch: 8)',
+  diloco:
+    'network([dense(4, 3, biases: false), activation(tanh), dense(3, 3, biases: true)], data: iris, batch: 8, measured: 4)',
   optimizedFeatures: 'randomFeatures(16, flips: 0.1, unlabelled: 30)',
   normDependent: 'teacherStudent(students: 3, features: 3)',
   continuizedNesterov: 'quadratic([1, 3, 8], noise: 0.1)',

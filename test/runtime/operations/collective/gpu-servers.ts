@@ -99,12 +99,23 @@ optimizer punctual { x = x - 0.01 * average(gradientAt(x), deadline: 1 us) }`;
 const analyze = createAnalyzer(builtinCatalog, async (uri) => FILES[String(uri).split('/').at(-1) ?? '']);
 
 /** `time` is in s, for a collective and for a training. */
-export async function runOnServers(lines: string): Promise<SummaryRecord & { readonly time: number }> {
-  const { planned, issues } = await analyze(`${DECLARATIONS}\nexperiment e {\n${lines}\n}`, 'file:///servers.syncline');
+type TimedRecord = SummaryRecord & { readonly time: number };
+
+/** Runs the lines of several experiments as one file, so that they share the checks of its declarations and networks. */
+export async function runAllOnServers(experiments: readonly string[]): Promise<readonly TimedRecord[]> {
+  const blocks = experiments.map((lines, k) => `experiment e${k} {\n${lines}\n}`);
+  const { planned, issues } = await analyze([DECLARATIONS, ...blocks].join('\n'), 'file:///servers.syncline');
   assert.ok(planned, JSON.stringify(issues));
-  const [, record] = runExperiment(planned.plan.experiments[0], builtinCatalog);
-  assert.ok(record.type === 'summary', `${lines}: ${JSON.stringify(record)}`);
-  return { ...record, time: record.metrics.time ?? record.metrics.wallClock ?? Number.NaN };
+  return experiments.map((lines, k) => {
+    const [, record] = runExperiment(planned.plan.experiments[k], builtinCatalog);
+    assert.ok(record.type === 'summary', `${lines}: ${JSON.stringify(record)}`);
+    return { ...record, time: record.metrics.time ?? record.metrics.wallClock ?? Number.NaN };
+  });
+}
+
+export async function runOnServers(lines: string): Promise<TimedRecord> {
+  const [record] = await runAllOnServers([lines]);
+  return record;
 }
 
 export async function assertTime(lines: string, seconds: number, tolerance = 1e-3): Promise<void> {

@@ -20,10 +20,10 @@ optimizer impatient { x = x - 0.01 * average(gradientAt(x), deadline: 150 ms) }
 optimizer pairs { x = average(x - 0.01 * gradientAt(x), among: 2) }
 optimizer shifting { x = average(x - 0.01 * gradientAt(x), group: (worker + step) mod 4 < 2) }`;
 
-async function run(method: string, rest: string, workers = '') {
+async function run(method: string, rest: string, workers = '', gradient = '1 MB') {
   const { planned, issues } = await analyze(`${DECLARATIONS}
 experiment e {
-  train quadratic([1, 3]) with ${method} across workers(4, computeTime: exponential(1 s), gradient: 1 MB${workers}) on ${rest}
+  train quadratic([1, 3]) with ${method} across workers(4, computeTime: exponential(1 s), gradient: ${gradient}${workers}) on ${rest}
   let host = linkBytes("host")
 }`);
   assert.ok(planned, issues.map(fullText).join('\n'));
@@ -38,13 +38,10 @@ describe('`linkBytes` of a training', () => {
   it('is the payload, whatever the engine adds and the workers achieve', async () => {
     for (const line of sample(['fidelity flow', 'fidelity packet', 'fidelity ncclCosts'], 3)) {
       const rest = `sites using ring for 5 steps ${line} let wan = linkBytes("wan")`;
-      // A ring of four sends 1.5 MB in each direction.
-      assertNear(
-        (await run('sgd(0.1)', rest, ', reachedBandwidth: 50%')).metrics['linkBytes("wan")']!,
-        15e6,
-        line,
-        1e-9,
-      );
+      // The gradient is small, because the cost of the packet engine grows with it.
+      const { metrics } = await run('sgd(0.1)', rest, ', reachedBandwidth: 50%', '40 kB');
+      // In each step, a ring of four sends 60 kB in each direction.
+      assertNear(metrics['linkBytes("wan")']!, 600e3, line, 1e-9);
     }
   });
 

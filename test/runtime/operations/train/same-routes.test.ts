@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { cases, itLong } from '../../../size.ts';
-import { runOnServers } from '../collective/gpu-servers.ts';
+import { runAllOnServers } from '../collective/gpu-servers.ts';
 
 const POD = 'superpod(2, 8, bandwidth: 100 GB/s, networkBandwidth: 10 GB/s)';
 const TREE = 'fatTree(4, bandwidth: 10 GB/s)';
@@ -27,20 +27,36 @@ const NETWORKS: readonly (readonly [network: string, nRanks: number, line?: stri
   [`weakLink(${LEAVES}, 16, 20, 50%)`, 16],
 ];
 
-/** Returns the common time, with the notes of the training. */
-async function assertSameTime(network: string, ranks: readonly number[], shift: number, line = '') {
-  const job = `placed(${network}, [${ranks}])`;
-  const n = ranks.length;
-  const collective = await runOnServers(
-    `sendrecv [((r + ${shift}) mod ${n}, r, 1 GB) for r in 0 ..< ${n}] on ${job} using direct\n${line}`,
-  );
-  const training = await runOnServers(
-    `train quadratic([1]) with shifted(${shift}) across workers(${n}, computeTime: 1 us, gradient: 1 GB) on ${job} for 1 steps\n${line}`,
-  );
-  const [time, found] = [Number(collective.metrics.time), Number(training.metrics.wallClock)];
-  assert.ok(Math.abs(found / time - 1) < 0.002, `${job}, shift ${shift}: ${found} s instead of ${time} s`);
-  assert.ok(found >= Number(collective.metrics.timeLowerBound), job);
-  return { time, notes: [collective, training].map(({ notes }) => String(notes)) };
+interface Job {
+  readonly ranks: readonly number[];
+  /** Each rank receives from the one that is this many positions later. */
+  readonly shift: number;
+}
+
+/** Returns the common time of each job, with the notes of the collective and of the training. */
+async function assertSameTimes(network: string, jobs: readonly Job[], line = '') {
+  const experiments = jobs.flatMap(({ ranks, shift }) => {
+    const job = `placed(${network}, [${ranks}])`;
+    const n = ranks.length;
+    return [
+      `sendrecv [((r + ${shift}) mod ${n}, r, 1 GB) for r in 0 ..< ${n}] on ${job} using direct\n${line}`,
+      `train quadratic([1]) with shifted(${shift}) across workers(${n}, computeTime: 1 us, gradient: 1 GB) on ${job} for 1 steps\n${line}`,
+    ];
+  });
+  const records = await runAllOnServers(experiments);
+  return jobs.map(({ ranks, shift }, k) => {
+    const [collective, training] = records.slice(2 * k, 2 * k + 2);
+    const where = `placed(${network}, [${ranks}]), shift ${shift}`;
+    const [time, found] = [Number(collective.metrics.time), Number(training.metrics.wallClock)];
+    assert.ok(Math.abs(found / time - 1) < 0.002, `${where}: ${found} s instead of ${time} s`);
+    assert.ok(found >= Number(collective.metrics.timeLowerBound), where);
+    return { time, notes: [collective, training].map(({ notes }) => String(notes)) };
+  });
+}
+
+async function assertSameTime(network: string, ranks: readonly number[], shift: number) {
+  const [result] = await assertSameTimes(network, [{ ranks, shift }]);
+  return result;
 }
 
 describe('the messages of a placed job', () => {
@@ -63,6 +79,7 @@ describe('the messages of a placed job', () => {
 
   for (const [nth, [network, nRanks, line]] of NETWORKS.entries()) {
     itLong(`take the same time in a training on ${network} ${line ?? ''}`, async () => {
+      const jobs: Job[] = [];
       for (let seed = 0; seed < cases(30); seed++) {
         const random = createStream(seed, nth, 'job');
         const free = [...Array(nRanks).keys()];
@@ -71,8 +88,9 @@ describe('the messages of a placed job', () => {
           () => free.splice(random.integer(free.length), 1)[0],
         );
         if (seed % 2 === 0) ranks.sort((a, b) => a - b);
-        await assertSameTime(network, ranks, 1 + random.integer(ranks.length - 1), line);
+        jobs.push({ ranks, shift: 1 + random.integer(ranks.length - 1) });
       }
+      await assertSameTimes(network, jobs, line);
     });
   }
 });
