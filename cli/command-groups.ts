@@ -15,6 +15,8 @@ const ORDER = Object.values(GROUPS).flat();
 export const GROUPED_HELP: HelpConfiguration = {
   visibleCommands: (parent) =>
     new Help().visibleCommands(parent).sort((a, b) => ORDER.indexOf(a.name()) - ORDER.indexOf(b.name())),
+  // With their arguments, the names would leave too little room for descriptions in 80 columns.
+  subcommandTerm: (command) => command.name(),
   groupItems: (_, visible, groupOf) => new Help().groupItems(visible, visible, groupOf),
 };
 

@@ -2,7 +2,7 @@
  * Shell completion. The scripts of all shells pass the words of the command line and insert the answer. Commands and
  * options come from the program itself, names from the catalog and from the file on the command line.
  */
-import type { Command, Option } from 'commander';
+import { type Command, Help, type Option } from 'commander';
 import { type Environment, UsageError } from '../driver/environment.ts';
 import { loadFile } from '../driver/load-file.ts';
 import { entriesOf } from '../language/docs/reference-entries.ts';
@@ -32,10 +32,7 @@ export async function complete(
 }
 
 const namesOfCommands = (program: Command): string[] =>
-  program
-    .createHelp()
-    .visibleCommands(program)
-    .map((command) => command.name());
+  new Help().visibleCommands(program).map((command) => command.name());
 
 const namesOfOption = ({ long, hidden }: Option): string[] => (long && !hidden ? [long] : []);
 

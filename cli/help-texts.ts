@@ -9,14 +9,16 @@ Examples:
   $ syncline describe torus
   $ syncline --plugin ./examples/plugins/moebius.ts run examples/plugins/moebius.syncline
 
-Results go to standard output, progress and errors to standard error. \`syncline help run\` explains \`run\`.
-Terminals show colours: NO_COLOR=1 disables them, FORCE_COLOR=1 enables them everywhere.
+Results go to standard output, progress and errors to standard error.
+\`syncline help run\` shows the arguments and options of \`run\`.
+NO_COLOR=1 disables colours, and FORCE_COLOR=1 enables them outside terminals.
 
 Exit codes:
   0    done
   1    errors in a file, a failed point, or (test) a claim that does not hold
   2    usage error: an unknown file, option, experiment or name
-  75   a temporary failure, worth retrying: a run or a worker was killed, the disk is full, or a shard is missing
+  75   a temporary failure, worth retrying: a run or a worker was killed,
+       the disk is full, or a shard is missing
   130  stopped with Ctrl-C; finished points are printed
   143  stopped by SIGTERM; finished points are printed`;
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { PassThrough } from 'node:stream';
 import { HELP } from '../../cli/help-texts.ts';
 import { COMMANDS_PAGE, commandsPage } from '../../scripts/docs/commands-page.ts';
 import { itLong, sample } from '../size.ts';
@@ -87,6 +88,18 @@ describe('help', () => {
       assert.deepEqual(headings.slice(0, 2), ['Options:', 'Write and run:']);
       assert.deepEqual(commands.slice(0, 5), ['new', 'check', 'format', 'run', 'test']);
       assert.doesNotMatch(stdout, /^Commands:/m, 'add the command to cli/command-groups.ts');
+    }));
+
+  it('fits in a terminal of 80 columns, except for commands to copy', () =>
+    inFolder({}, async ({ call }) => {
+      const stdout = Object.assign(new PassThrough(), { columns: 80 });
+      await call(['--help'], { stdout });
+      const lines = String(stdout.read()).split('\n');
+      assert.ok(lines.includes('Write and run:'));
+      assert.deepEqual(
+        lines.filter((line) => line.length > 80 && !line.startsWith('  $')),
+        [],
+      );
     }));
 
   it('has exit codes and examples for every command', () =>

@@ -73,9 +73,18 @@ describe('syncline new experiment', () => {
     });
   });
 
+  it('suggests a template for a typo, and lists no category of plugins', () =>
+    inFolder({}, async ({ call }) => {
+      const { code, stderr } = await call(['new', 'experiment', 'multitre']);
+      assert.equal(code, 2);
+      assert.match(stderr, /did you mean `multitree`\?\n$/);
+      assert.doesNotMatch(stderr, /topology/);
+    }));
+
   it('accepts another file name, and does not replace an existing log', () =>
     inFolder({ 'nccl-tests.txt': 'mine', 'old.syncline': '' }, async ({ path: folder, call }) => {
-      const { stdout } = await call(['new', 'experiment', 'benchmark-log', 'a100']);
+      const { stdout, stderr: note } = await call(['new', 'experiment', 'benchmark-log', 'a100']);
+      assert.match(note, /^note: `nccl-tests.txt` already exists/);
       assert.equal(stdout, 'a100.syncline\n\nnext: syncline run a100.syncline\n');
       assert.equal(readFileSync(path.join(folder, 'nccl-tests.txt'), 'utf8'), 'mine');
       for (const [args, message] of [
