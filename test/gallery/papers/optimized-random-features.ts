@@ -22,7 +22,7 @@ export const optimizedRandomFeatures: Paper = {
         claim: 'Far fewer features are needed.',
         isMain: true,
         paper: 'theorem',
-        ours: `no gain on real tables; on square waves, error with 32: ${error('optimized', 32)}; with 32 plain ones: ${error('plain', 32)}; with 256: ${error('plain', 256)}`,
+        ours: `on square waves, error with 32: ${error('optimized', 32)}; with 32 plain ones: ${error('plain', 32)}; with 256: ${error('plain', 256)}. Real tables show no gain`,
         experiments: ['classification'],
         verdict: confirmedBy('error[law: optimized] < error[law: plain] where m <= 128'),
       },
