@@ -10,7 +10,7 @@ import type { PointDetails, Replay } from '../runtime/api/point-details.ts';
 import type { ChartModel, ExperimentReport } from '../runtime/api/report.ts';
 import type { AxisValue } from '../runtime/api/run.ts';
 import type { Zoom } from '../runtime/charts/drawing/shown-chart.ts';
-import type { Difference } from '../runtime/report/difference.ts';
+import type { Difference } from '../runtime/report/updates/difference.ts';
 
 /**
  * A `failed` run has ended with an error, and an `interrupted` one has lost the process that recorded it. Failed points

@@ -23,7 +23,7 @@ import { explanationText } from '../runtime/report/explanation/explanation-text.
 import { missingSets, withRivalSets } from '../runtime/report/explanation/gap-reason.ts';
 import { trainingComparison, trainingText } from '../runtime/report/explanation/training/training-text.ts';
 import { byteUnitOf } from '../runtime/report/explanation/words.ts';
-import { showsSeed } from '../runtime/report/rows.ts';
+import { showsSeed } from '../runtime/report/table/rows.ts';
 import type { ChangeServices } from './changes/find-point.ts';
 import { locateChanges } from './changes/locate-changes.ts';
 import { chooseExperiments, listExperiments } from './choose-experiments.ts';

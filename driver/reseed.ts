@@ -4,7 +4,7 @@ import { operationOf } from '../runtime/api/operations.ts';
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { ClaimResult } from '../runtime/api/report.ts';
 import { countFreshSeeds } from '../runtime/base/expr/searched-axes.ts';
-import { withoutSeedMark } from '../runtime/report/claims.ts';
+import { withoutSeedMark } from '../runtime/report/claims/claims.ts';
 import { isRandomMetric } from '../runtime/report/statistics/randomness.ts';
 import { UsageError } from './environment.ts';
 import type { RunOutcome } from './run-one.ts';

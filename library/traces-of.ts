@@ -1,7 +1,7 @@
 /** Takes the traces of an experiment from its records. */
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { RunRecord } from '../runtime/api/run.ts';
-import { SEED, showsSeed } from '../runtime/report/rows.ts';
+import { SEED, showsSeed } from '../runtime/report/table/rows.ts';
 import type { RunTrace } from './types.ts';
 
 export function tracesOf(experiment: Experiment, records: readonly RunRecord[]): readonly RunTrace[] {

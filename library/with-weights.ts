@@ -2,7 +2,7 @@
 import type { ExperimentReport } from '../runtime/api/report.ts';
 import type { RunRecord } from '../runtime/api/run.ts';
 import { savedWeightsFile } from '../runtime/base/notes/saved-weights-file.ts';
-import { SEED } from '../runtime/report/rows.ts';
+import { SEED } from '../runtime/report/table/rows.ts';
 
 const COLUMN = 'weightsFile';
 

@@ -6,7 +6,7 @@ import type { RunRecord } from '../../runtime/api/run.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import { inOrderOfRuns } from '../../runtime/base/records/in-order.ts';
 import { RunCrash } from '../../runtime/host/process/start-run.ts';
-import { outsideCharts } from '../../runtime/report/outside-charts.ts';
+import { outsideCharts } from '../../runtime/report/charts/outside-charts.ts';
 import { withRunner } from '../with-runner.ts';
 
 /** Returns the records with one more per chart. */

@@ -8,7 +8,7 @@ import type { Direction } from '../../runtime/api/run.ts';
 import { extent } from '../../runtime/base/numbers/extent.ts';
 import { byX, scaleFor } from '../../runtime/charts/build/series.ts';
 import { pointsOfReport } from '../../runtime/charts/tables/seed-means.ts';
-import { rangeOfMetric, withLimitedBand } from '../../runtime/report/band-limits.ts';
+import { rangeOfMetric, withLimitedBand } from '../../runtime/report/charts/band-limits.ts';
 import { hasOnePoint } from '../../runtime/report/comparison/stored-runs/single-points.ts';
 import type { ComparedRun } from './compared-runs.ts';
 import { commonMetric, sentencesOfColumn } from './runs-answer.ts';

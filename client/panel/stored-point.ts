@@ -3,7 +3,7 @@ import type { PointQuestion, TrainingCharts } from '../../runtime/api/point-deta
 import type { UnfinishedRecord } from '../../runtime/api/unfinished.ts';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
 import { headerIn, mayHaveAxes, scanLines } from '../../runtime/base/records/scan.ts';
-import { pointCharts } from '../../runtime/report/point-charts.ts';
+import { pointCharts } from '../../runtime/report/charts/point-charts.ts';
 
 /** `records` has one per line. `undefined` if the run has no stored curves. */
 export function storedPoint(

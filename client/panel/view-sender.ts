@@ -2,8 +2,8 @@
  * Sends views to the results page, as differences. The next view is sent after the page has drawn the previous one, so
  * that a slow page skips views instead of falling behind.
  */
-import { type Difference, differenceOf } from '../../runtime/report/difference.ts';
-import { piecesOf } from '../../runtime/report/pieces-of-difference.ts';
+import { type Difference, differenceOf } from '../../runtime/report/updates/difference.ts';
+import { piecesOf } from '../../runtime/report/updates/pieces-of-difference.ts';
 import type { ResultsView, ToPanel } from '../messages.ts';
 
 export interface ViewSender {

@@ -1,7 +1,7 @@
 /** The commands for runs and results, with and without arguments. */
 import * as vscode from 'vscode';
 import type { StoppedExperiment } from '../../runtime/api/plan.ts';
-import { pointsToExplain } from '../../runtime/report/points-to-explain.ts';
+import { pointsToExplain } from '../../runtime/report/explanation/points-to-explain.ts';
 import type { SynclineLanguage } from '../language-client.ts';
 import type { ResultsView } from '../messages.ts';
 import type { AskOfPoint } from '../panel/ask-of-point.ts';

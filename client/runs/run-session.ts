@@ -9,7 +9,7 @@ import type { Judging } from '../../runtime/host/records/judge.ts';
 import type { ReadAnswer } from '../../runtime/host/records/report-answer.ts';
 import type { RunningNews } from '../../runtime/host/records/run-reader.ts';
 import type { RunSetting } from '../../runtime/host/runs/settings/setting.ts';
-import { withDifference } from '../../runtime/report/difference.ts';
+import { withDifference } from '../../runtime/report/updates/difference.ts';
 import type { ResultsView, RunState } from '../messages.ts';
 
 export interface RunSessionOptions {

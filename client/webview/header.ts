@@ -2,7 +2,7 @@
 
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { OFFERED_REPEAT } from '../../runtime/api/write-request.ts';
-import type { Headline } from '../../runtime/report/headline.ts';
+import type { Headline } from '../../runtime/report/notes/headline.ts';
 import { percentDone } from '../../runtime/report/unfinished/percent-done.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
 import { element, withBoldNames } from './element.ts';

@@ -4,8 +4,8 @@
  */
 
 import type { ChartModel, PointFailure } from '../../runtime/api/report.ts';
-import { withDifference } from '../../runtime/report/difference.ts';
-import { headlineOf } from '../../runtime/report/headline.ts';
+import { headlineOf } from '../../runtime/report/notes/headline.ts';
+import { withDifference } from '../../runtime/report/updates/difference.ts';
 import type { FirstView, FromPanel, PanelState, ResultsView, ToPanel } from '../messages.ts';
 import { createReasonLine } from './answer/reason-line.ts';
 import { createCharts } from './charts/charts.ts';

@@ -10,7 +10,7 @@ import { axesOfFold } from '../../runtime/base/expr/evaluate.ts';
 import { createGrid } from '../../runtime/base/expr/grid.ts';
 import { createNormalizer } from '../../runtime/base/expr/normal-form.ts';
 import { subexpressions } from '../../runtime/base/expr/walk.ts';
-import { assess } from '../../runtime/report/assess.ts';
+import { assess } from '../../runtime/report/claims/assess.ts';
 import { constant } from './constant.ts';
 
 /**

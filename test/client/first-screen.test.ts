@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { reasonText } from '../../client/webview/answer/reason-text.ts';
 import type { ExperimentReport, SeriesChartModel } from '../../runtime/api/report.ts';
 import { startsAtZero } from '../../runtime/charts/drawing/starts-at-zero.ts';
-import { pointsToExplain } from '../../runtime/report/points-to-explain.ts';
+import { pointsToExplain } from '../../runtime/report/explanation/points-to-explain.ts';
 import { reportOf } from '../runtime/report/report-of.ts';
 
 const training = (method: string): string => `train quadratic([1]) with ${method} for 10 steps`;

@@ -5,7 +5,7 @@ import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
-import { hasSamePoints } from '../../runtime/report/same-points.ts';
+import { hasSamePoints } from '../../runtime/report/results/same-points.ts';
 import { defineFunction } from '../../runtime/sdk/plugin.ts';
 import { anyExperimentOf } from '../language/experiment-of.ts';
 import { reportsOfText } from '../language/semantics/functions/reports-of-text.ts';

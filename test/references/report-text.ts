@@ -3,7 +3,7 @@ import type { ChartModel, ClaimResult, ExperimentReport } from '../../runtime/ap
 import { sentencesOf } from '../../runtime/base/notes/answer.ts';
 import { measuredText } from '../../runtime/base/units/measured-text.ts';
 import { answerBelow, answerOf } from '../../runtime/charts/drawing/answer.ts';
-import { headlineOf } from '../../runtime/report/headline.ts';
+import { headlineOf } from '../../runtime/report/notes/headline.ts';
 
 export const reportsText = (reports: readonly ExperimentReport[]): string => reports.map(reportText).join('\n');
 

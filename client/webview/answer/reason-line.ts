@@ -1,6 +1,6 @@
 /** The line under the answer: its reason, and the button **Explain**. */
 
-import { pointsToExplain } from '../../../runtime/report/points-to-explain.ts';
+import { pointsToExplain } from '../../../runtime/report/explanation/points-to-explain.ts';
 import type { ResultsView } from '../../messages.ts';
 import { element, withBoldNames } from '../element.ts';
 import { keepUnits } from '../keep-units.ts';

@@ -6,7 +6,7 @@ import { GrammarUtils } from 'langium';
 import type { ChartChoice, ChartLine } from '../../../runtime/api/chart.ts';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { OffsetEdit } from '../../../runtime/api/write-request.ts';
-import { DESCRIBING } from '../../../runtime/report/chosen-chart.ts';
+import { DESCRIBING } from '../../../runtime/report/charts/chosen-chart.ts';
 import * as ast from '../../generated/ast.ts';
 import { paramAt } from '../../semantics/expectation.ts';
 import { appendLines } from './append-lines.ts';

@@ -82,7 +82,7 @@ export const VERTICAL_PARAM = {
 /** A text for each item of another argument. */
 export const textsParam = (doc: string) => ({ kind: 'text', takesSeveral: true, optional: true, doc }) as const;
 
-/** `runtime/report/charts.ts` applies these three to built-in kinds. */
+/** `runtime/report/charts/charts.ts` applies these three to built-in kinds. */
 export const REFERENCE_TITLE_PARAM = {
   referenceTitle: textsParam('Legend text of the `reference`, or a list with a text for each.'),
 } as const satisfies Params;
@@ -123,7 +123,7 @@ export const TRIALS_PARAM = {
   },
 } as const satisfies Params;
 
-/** For a figure in a paper. `runtime/report/charts.ts` applies them to the charts of all kinds. */
+/** For a figure in a paper. `runtime/report/charts/charts.ts` applies them to the charts of all kinds. */
 export const FIGURE_PARAMS = {
   xTitle: {
     kind: 'text',
@@ -152,7 +152,7 @@ export const FIGURE_PARAMS = {
   },
 } as const satisfies Params;
 
-/** `runtime/report/charts.ts` applies it, and the limits, to built-in kinds. */
+/** `runtime/report/charts/charts.ts` applies it, and the limits, to built-in kinds. */
 export const FACET_PARAM = {
   facet: {
     kind: 'axis',
@@ -184,7 +184,7 @@ const colourLimitParam = (end: string) =>
     doc: `The ${end} end of the colour scale: a constant with the unit of \`value\`. Values beyond it get its colour.`,
   }) as const;
 
-/** For heatmaps. `runtime/report/charts.ts` applies them to built-in kinds. */
+/** For heatmaps. `runtime/report/charts/charts.ts` applies them to built-in kinds. */
 export const COLOUR_PARAMS = {
   facet: {
     ...FACET_PARAM.facet,

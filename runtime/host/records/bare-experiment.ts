@@ -3,9 +3,9 @@ import type { Expr } from '../../api/expr.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { ExperimentReport } from '../../api/report.ts';
 import type { AxisValue, HeaderRecord, RunRecord, SummaryRecord } from '../../api/run.ts';
-import { SEED } from '../../report/rows.ts';
 import type { View } from '../../report/search/views.ts';
-import { displayOfColumn } from '../../report/shown-units.ts';
+import { SEED } from '../../report/table/rows.ts';
+import { displayOfColumn } from '../../report/table/shown-units.ts';
 
 const NONE: Expr = { op: 'literal', value: 0 };
 

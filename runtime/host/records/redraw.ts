@@ -8,7 +8,7 @@ import type { ChartModel, ExperimentReport } from '../../api/report.ts';
 import type { RunRecord } from '../../api/run.ts';
 import type { UnfinishedRecord } from '../../api/unfinished.ts';
 import { createRecordReader } from '../../base/records/decode.ts';
-import type { WrittenChart } from '../../report/chosen-chart.ts';
+import type { WrittenChart } from '../../report/charts/chosen-chart.ts';
 import type { View } from '../../report/search/views.ts';
 import { drawChosenWithUnfinished } from '../../report/unfinished/chosen.ts';
 import { bareExperiment, runsOfReport } from './bare-experiment.ts';

@@ -2,7 +2,7 @@
 import type { BodyPlaces, ClaimPlace, ExperimentPlan } from '../../api/plan.ts';
 import type { Origin, RunRecord, ShardInfo } from '../../api/run.ts';
 import { withRelativeAddresses, withRelativePaths } from '../../base/files/relative-paths.ts';
-import { withLineOfFault } from '../../report/body-faults.ts';
+import { withLineOfFault } from '../../report/notes/body-faults.ts';
 
 export interface RunSource {
   /** Without it, the header stays as the runner wrote it. */

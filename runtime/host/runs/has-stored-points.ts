@@ -7,7 +7,7 @@ import { sameContent } from '../../base/expr/same-value.ts';
 import { withFileAddresses } from '../../base/files/file-addresses.ts';
 import { decoded } from '../../base/files/relative-paths.ts';
 import { equalRuns } from '../../operations/equal-runs.ts';
-import { hasSamePoints } from '../../report/same-points.ts';
+import { hasSamePoints } from '../../report/results/same-points.ts';
 
 /** `source` is the URL of the experiment's file, from which relative addresses start. */
 export function hasStoredPoints(stored: Experiment, experiment: Experiment, source: string): boolean {

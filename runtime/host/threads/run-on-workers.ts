@@ -10,7 +10,7 @@ import { coarseToFine } from '../../operations/coarse-to-fine.ts';
 import { equalRuns } from '../../operations/equal-runs.ts';
 import { createExperimentRun } from '../../operations/experiment-run.ts';
 import { builtinCatalog } from '../../plugins/catalog.ts';
-import { outsideCharts } from '../../report/outside-charts.ts';
+import { outsideCharts } from '../../report/charts/outside-charts.ts';
 import type { NewEntry } from '../cache/point-store.ts';
 import { createLines } from '../process/finished-lines.ts';
 import { runsOf, type Shard } from '../shards/division.ts';

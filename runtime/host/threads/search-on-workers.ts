@@ -11,7 +11,7 @@ import type { RunRecordOfPoint } from '../../operations/experiment-run.ts';
 import type { RunFailure } from '../../operations/point-result.ts';
 import { createExperimentSearch, type StartedRun } from '../../operations/search/experiment-search.ts';
 import { builtinCatalog, createCatalog } from '../../plugins/catalog.ts';
-import { outsideCharts } from '../../report/outside-charts.ts';
+import { outsideCharts } from '../../report/charts/outside-charts.ts';
 import type { NewEntry } from '../cache/point-store.ts';
 import { runsOf, type Shard } from '../shards/division.ts';
 import { startBudgetTimer } from './budget-timer.ts';

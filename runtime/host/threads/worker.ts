@@ -20,7 +20,7 @@ import { createPointRunner, type PointRunner } from '../../operations/run-point.
 import type { AskedRun } from '../../operations/search/experiment-search.ts';
 import { recordOf } from '../../operations/search/search-in-thread.ts';
 import { builtinCatalog } from '../../plugins/catalog.ts';
-import { drawOutside } from '../../report/outside-charts.ts';
+import { drawOutside } from '../../report/charts/outside-charts.ts';
 import { contentsOf } from '../cache/plugin-contents.ts';
 import { createPointStore, type NewEntry, type StoreOfRun } from '../cache/point-store.ts';
 import { sha256 } from '../cache/sha256.ts';

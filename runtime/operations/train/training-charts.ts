@@ -1,7 +1,7 @@
 /** Replays one training run with a trace, for the charts of its metrics. */
 import type { PointDetails } from '../../api/point-details.ts';
 import type { TrainSpec } from '../../api/run.ts';
-import { pointCharts } from '../../report/point-charts.ts';
+import { pointCharts } from '../../report/charts/point-charts.ts';
 import type { PointRunner } from '../run-point.ts';
 
 /** Approximate number of points per line. */

@@ -5,7 +5,7 @@ import { answerNote } from '../../base/notes/note.ts';
 import { extent } from '../../base/numbers/extent.ts';
 import { describeComparison, describeStandings, subjectOf } from '../comparison/sentences/describe.ts';
 import { withCaveat } from '../comparison/sentences/phrases.ts';
-import { type FinishedPoint, meanOf } from '../finished-points.ts';
+import { type FinishedPoint, meanOf } from '../results/finished-points.ts';
 import type { Finding } from './finding.ts';
 import { rounded } from './words.ts';
 

@@ -2,9 +2,9 @@
 import type { Note } from '../../api/note.ts';
 import { answerNote } from '../../base/notes/note.ts';
 import { andList } from '../../base/text/and-list.ts';
-import { type FinishedPoint, meanOf, ranked } from '../finished-points.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
-import type { Results } from '../results.ts';
+import { type FinishedPoint, meanOf, ranked } from '../results/finished-points.ts';
+import type { Results } from '../results/results.ts';
 import { quoted, rounded } from './words.ts';
 
 const MAX_POINTS = 4;

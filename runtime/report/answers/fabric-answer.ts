@@ -8,9 +8,9 @@ import type { SummaryRecord } from '../../api/run.ts';
 import { withSentences } from '../../base/notes/answer.ts';
 import { answerNote, descriptionNote, notesOf, warningNote } from '../../base/notes/note.ts';
 import { extent } from '../../base/numbers/extent.ts';
-import { type FinishedPoint, meanOf, ranked } from '../finished-points.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
-import type { Results } from '../results.ts';
+import { type FinishedPoint, meanOf, ranked } from '../results/finished-points.ts';
+import type { Results } from '../results/results.ts';
 import { quoted } from './words.ts';
 
 /** Smaller factors are within the tolerance of the simulation. */

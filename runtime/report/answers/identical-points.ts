@@ -4,7 +4,7 @@ import type { Answer } from '../../api/report.ts';
 import type { FailureRecord, SummaryRecord } from '../../api/run.ts';
 import { composeAnswer, sentencesOf, withSentences } from '../../base/notes/answer.ts';
 import { answerNote, warningNote } from '../../base/notes/note.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../results/results.ts';
 import { quoted } from './words.ts';
 
 type Run = SummaryRecord | FailureRecord;

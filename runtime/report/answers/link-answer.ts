@@ -7,9 +7,9 @@ import { composeAnswer, sentencesOf, withSentences } from '../../base/notes/answ
 import { descriptionNote, warningNote } from '../../base/notes/note.ts';
 import { busyLinkText, sharesOf, sharesText, timeFactors, totalTime } from '../explanation/training/time-factors.ts';
 import { BUSY } from '../explanation/words.ts';
-import type { FinishedPoint } from '../finished-points.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
-import type { Results } from '../results.ts';
+import type { FinishedPoint } from '../results/finished-points.ts';
+import type { Results } from '../results/results.ts';
 import { withPoint } from './fabric-answer.ts';
 
 const severityOf = ({ busiestLink }: SummaryRecord): number =>

@@ -7,10 +7,10 @@ import { namesRead } from '../../base/expr/walk.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { descriptionNote, warningNote } from '../../base/notes/note.ts';
 import { andList } from '../../base/text/and-list.ts';
-import { resultExpressions } from '../asked-columns.ts';
 import type { Study } from '../comparison/study.ts';
-import { finishedPoints } from '../finished-points.ts';
 import { createNames } from '../looks/point-names.ts';
+import { finishedPoints } from '../results/finished-points.ts';
+import { resultExpressions } from '../table/asked-columns.ts';
 import { quoted, rounded } from './words.ts';
 
 const ROUNDS = 'communicationRounds';

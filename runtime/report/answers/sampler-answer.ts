@@ -10,9 +10,9 @@ import { sampleMean } from '../../base/numbers/sample-mean.ts';
 import { andList } from '../../base/text/and-list.ts';
 import type { Study } from '../comparison/study.ts';
 import { MOST_LINES } from '../default-charts/draws-courses.ts';
-import { type FinishedPoint, meanOf } from '../finished-points.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
-import type { Results } from '../results.ts';
+import { type FinishedPoint, meanOf } from '../results/finished-points.ts';
+import type { Results } from '../results/results.ts';
 import { counted, quoted, rounded } from './words.ts';
 
 /** Limits of the first sentence. The notes have the rest. */

@@ -2,9 +2,9 @@
 
 import type { Quantity } from '../../api/comparison.ts';
 import { chosenTexts } from '../../charts/drawing/series-looks.ts';
-import { countCombinations } from '../chart-groups.ts';
+import { countCombinations } from '../charts/chart-groups.ts';
 import { createNames, isNumeric, shownAxes } from '../looks/point-names.ts';
-import { axisValueAt, type Results } from '../results.ts';
+import { axisValueAt, type Results } from '../results/results.ts';
 import type { Rivals } from './rivals.ts';
 import { type NumericAxis, numericAxes } from './trends/numeric-axes.ts';
 

@@ -3,9 +3,9 @@
 import type { AxisRole } from '../../api/comparison.ts';
 import type { Expr } from '../../api/expr.ts';
 import { isOperation } from '../../api/operations.ts';
-import { countCombinations } from '../chart-groups.ts';
+import { countCombinations } from '../charts/chart-groups.ts';
 import { engineAxes } from '../engines/engine-axes.ts';
-import { freeAxes } from '../free-axes.ts';
+import { freeAxes } from '../results/free-axes.ts';
 import { type AxisUse, changesWork, type Line } from './roles.ts';
 import type { Study } from './study.ts';
 

@@ -9,7 +9,7 @@ import type {
   TrendPoint,
 } from '../../api/comparison.ts';
 import type { AxisValue } from '../../api/run.ts';
-import { axisValueAt } from '../results.ts';
+import { axisValueAt } from '../results/results.ts';
 import type { Comparison, Standings } from './compare.ts';
 import { type Entry, type Ranking, winnerOf } from './ranking.ts';
 import type { Study } from './study.ts';

@@ -2,10 +2,10 @@
 
 import type { Quantity } from '../../api/comparison.ts';
 import type { Experiment, Figure } from '../../api/plan.ts';
-import type { Results } from '../results.ts';
-import { shownAsOfFigure } from '../shown-units.ts';
+import type { Results } from '../results/results.ts';
+import { takenNames } from '../results/visible-metrics.ts';
 import { RAW } from '../statistics/quantities.ts';
-import { takenNames } from '../visible-metrics.ts';
+import { shownAsOfFigure } from '../table/shown-units.ts';
 import { type Line, linesOf } from './roles.ts';
 
 export interface Study {

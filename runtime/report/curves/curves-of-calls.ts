@@ -4,11 +4,11 @@ import type { Expr } from '../../api/expr.ts';
 import type { Chart, Experiment } from '../../api/plan.ts';
 import { asCurveValue } from '../../base/expr/curve-value.ts';
 import { namesRead, subexpressions } from '../../base/expr/walk.ts';
-import { figuresOf, resultExpressions } from '../asked-columns.ts';
-import { isOverSteps, needsCurves } from '../chart-samples.ts';
-import type { Results } from '../results.ts';
+import { isOverSteps, needsCurves } from '../charts/chart-samples.ts';
+import type { Results } from '../results/results.ts';
 import { createConstancyTest } from '../statistics/constant-metrics.ts';
 import { samplesIn } from '../statistics/curves.ts';
+import { figuresOf, resultExpressions } from '../table/asked-columns.ts';
 import { decideDrawing } from './line-drawing.ts';
 
 /** The names of the computed calls whose curves the runs must store. */

@@ -8,18 +8,18 @@ import { figuresIn } from '../../base/expr/chart-figures.ts';
 import { mapParts, namesIn, namesRead } from '../../base/expr/walk.ts';
 import { extent } from '../../base/numbers/extent.ts';
 import { equalWithinRounding } from '../../base/numbers/rounding.ts';
-import { facetsOver } from '../chart-facets.ts';
-import { type Group, groupsOf } from '../chart-groups.ts';
-import { isOverSteps } from '../chart-samples.ts';
+import { facetsOver } from '../charts/chart-facets.ts';
+import { type Group, groupsOf } from '../charts/chart-groups.ts';
+import { isOverSteps } from '../charts/chart-samples.ts';
+import { STEP } from '../charts/point-samples.ts';
 import { differInAmounts } from '../default-charts/coupled-axes.ts';
-import { STEP } from '../point-samples.ts';
-import type { Results } from '../results.ts';
+import { hasCondition } from '../question/training-target.ts';
+import type { Results } from '../results/results.ts';
+import { takenNames, visibleMetrics } from '../results/visible-metrics.ts';
 import { createConstancyTest } from '../statistics/constant-metrics.ts';
 import { samplesIn } from '../statistics/curves.ts';
 import { createEstimator } from '../statistics/estimates.ts';
 import { RAW, withoutRaw } from '../statistics/quantities.ts';
-import { hasCondition } from '../training-target.ts';
-import { takenNames, visibleMetrics } from '../visible-metrics.ts';
 import { isLineOfTraining, isProgressLine, requestedDrawing } from './progress-line.ts';
 
 export interface DecidedChart {

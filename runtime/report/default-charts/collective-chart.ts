@@ -3,8 +3,8 @@ import { isOperation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { ChartModel, ReportColumn, SeriesChartModel } from '../../api/report.ts';
 import { namesIn } from '../../base/expr/walk.ts';
-import { type FinishedPoint, meanOf } from '../finished-points.ts';
-import type { Results } from '../results.ts';
+import { type FinishedPoint, meanOf } from '../results/finished-points.ts';
+import type { Results } from '../results/results.ts';
 import { chartOverAxes, mainAxis } from './over-axes.ts';
 import { type Stack, stackedChart } from './stacked-chart.ts';
 

@@ -3,8 +3,8 @@ import type { Value } from '../../api/expr.ts';
 import { expressionsOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import { namesRead } from '../../base/expr/walk.ts';
-import { countCombinations } from '../chart-groups.ts';
-import type { Results } from '../results.ts';
+import { countCombinations } from '../charts/chart-groups.ts';
+import type { Results } from '../results/results.ts';
 
 /** How the other axes of a tuple change with one of them. Constant axes are in neither list. */
 export interface Coupling {

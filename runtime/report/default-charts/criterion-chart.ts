@@ -3,14 +3,14 @@
 import type { ChartModel, ChartPoint, ChartSeries, ReportColumn } from '../../api/report.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { scaleFor } from '../../charts/build/series.ts';
-import { axesAt } from '../chart-groups.ts';
+import { axesAt } from '../charts/chart-groups.ts';
+import { incompleteRuns } from '../charts/incomplete-runs.ts';
 import type { Standings } from '../comparison/compare.ts';
 import { type Entry, isComplete } from '../comparison/ranking.ts';
 import { commonLevel, criterionText } from '../comparison/sentences/phrases.ts';
 import type { Study } from '../comparison/study.ts';
 import { numericAxis } from '../comparison/trends/numeric-axes.ts';
 import { earliestOf } from '../comparison/verdict.ts';
-import { incompleteRuns } from '../incomplete-runs.ts';
 import { couplingOf } from './coupled-axes.ts';
 import { MOST_LINES } from './draws-courses.ts';
 import { chartOverAxes, isScale, mainAxis } from './over-axes.ts';

@@ -2,10 +2,10 @@
 
 import type { Chart, Experiment, Figure } from '../../api/plan.ts';
 import type { SeriesChartModel } from '../../api/report.ts';
-import { createChart } from '../charts.ts';
-import { lacksCurvesOfSeeds } from '../empty-note.ts';
-import { STEP } from '../point-samples.ts';
-import { collectResults, type Results } from '../results.ts';
+import { createChart } from '../charts/charts.ts';
+import { lacksCurvesOfSeeds } from '../charts/empty-note.ts';
+import { STEP } from '../charts/point-samples.ts';
+import { collectResults, type Results } from '../results/results.ts';
 import { RAW } from '../statistics/quantities.ts';
 import { value } from './over-axes.ts';
 

@@ -3,11 +3,11 @@ import type { SeriesChartModel } from '../../api/report.ts';
 import type { DensityPlot, SampleMoments } from '../../api/run.ts';
 import { joinFacets } from '../../charts/drawing/facets.ts';
 import { contoursOfField } from '../../plugins/charts/contour/contour-model.ts';
-import { axesAt } from '../chart-groups.ts';
-import type { FinishedPoint } from '../finished-points.ts';
-import { incompleteRuns } from '../incomplete-runs.ts';
+import { axesAt } from '../charts/chart-groups.ts';
+import { incompleteRuns } from '../charts/incomplete-runs.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
-import type { Results } from '../results.ts';
+import type { FinishedPoint } from '../results/finished-points.ts';
+import type { Results } from '../results/results.ts';
 
 const N_LEVELS = 6;
 

@@ -2,8 +2,8 @@
 import type { Experiment } from '../../api/plan.ts';
 import type { SeriesChartModel } from '../../api/report.ts';
 import { scaleFor } from '../../charts/build/series.ts';
-import type { FinishedPoint } from '../finished-points.ts';
-import type { Results } from '../results.ts';
+import type { FinishedPoint } from '../results/finished-points.ts';
+import type { Results } from '../results/results.ts';
 import { curveChart } from './curve-chart.ts';
 import { MOST_LINES } from './draws-courses.ts';
 import { value } from './over-axes.ts';

@@ -1,7 +1,7 @@
 /** The chart of the pipeline of a plan: what each rank does during a step, and where it waits. */
 import { PIPELINE_ACTIVITIES } from '../../api/pretraining.ts';
 import type { SeriesChartModel } from '../../api/report.ts';
-import { type FinishedPoint, meanOf } from '../finished-points.ts';
+import { type FinishedPoint, meanOf } from '../results/finished-points.ts';
 
 const NAMES: Readonly<Record<(typeof PIPELINE_ACTIVITIES)[number], string>> = {
   forward: 'forward',

@@ -4,9 +4,9 @@
  */
 import type { Experiment } from '../../api/plan.ts';
 import type { SeriesChartModel } from '../../api/report.ts';
-import { type FinishedPoint, labelsOf, meanOf } from '../finished-points.ts';
 import { fitAt, neededMemory, rankedPlans } from '../plans/ranked-plans.ts';
-import type { Results } from '../results.ts';
+import { type FinishedPoint, labelsOf, meanOf } from '../results/finished-points.ts';
+import type { Results } from '../results/results.ts';
 import { pipelineCharts } from './pipeline-chart.ts';
 import { type Stack, stackedChart } from './stacked-chart.ts';
 

@@ -4,7 +4,7 @@ import type { ChartModelAxis, ReportColumn } from '../../api/report.ts';
 import { rowsOf } from '../../base/expr/axis-values.ts';
 import { exprOfValue } from '../../base/expr/expr-of-value.ts';
 import { countPoints } from '../../base/expr/grid.ts';
-import { collectResults, type Results } from '../results.ts';
+import { collectResults, type Results } from '../results/results.ts';
 
 /** A sweep, and the axis over which it is drawn. */
 export interface DrawnSweep {

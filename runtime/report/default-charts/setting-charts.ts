@@ -4,10 +4,10 @@ import type { AxisGroup, Experiment } from '../../api/plan.ts';
 import type { ChartPoint, FoundPoint, SeriesChartModel } from '../../api/report.ts';
 import { variedAxes } from '../../base/expr/searched-axes.ts';
 import { chartPlace, scaleFor } from '../../charts/build/series.ts';
-import { axesAt } from '../chart-groups.ts';
-import type { FinishedPoint } from '../finished-points.ts';
-import type { Results } from '../results.ts';
-import { cellOf } from '../rows.ts';
+import { axesAt } from '../charts/chart-groups.ts';
+import type { FinishedPoint } from '../results/finished-points.ts';
+import type { Results } from '../results/results.ts';
+import { cellOf } from '../table/rows.ts';
 import { MOST_LINES } from './draws-courses.ts';
 
 const MOST_CHARTS = 6;

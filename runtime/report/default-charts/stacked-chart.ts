@@ -1,6 +1,6 @@
 /** Builds charts of stacked bars from metrics that are parts of a sum, such as the memory of a GPU. */
 import type { ChartModelAxis, ChartSeries, SeriesChartModel } from '../../api/report.ts';
-import { type FinishedPoint, meanOf } from '../finished-points.ts';
+import { type FinishedPoint, meanOf } from '../results/finished-points.ts';
 
 export interface Stack {
   readonly title: string;

@@ -6,12 +6,12 @@ import type { ChartModel, ChartSeries, SeriesChartModel } from '../../api/report
 import { namesIn } from '../../base/expr/walk.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { type Scale, scaleFor } from '../../charts/build/series.ts';
-import { axesAt } from '../chart-groups.ts';
-import { type FinishedPoint, meanOf } from '../finished-points.ts';
-import { incompleteRuns } from '../incomplete-runs.ts';
-import type { Results } from '../results.ts';
+import { axesAt } from '../charts/chart-groups.ts';
+import { incompleteRuns } from '../charts/incomplete-runs.ts';
+import { hasCondition, isTimed, limitsOf, targetOf } from '../question/training-target.ts';
+import { type FinishedPoint, meanOf } from '../results/finished-points.ts';
+import type { Results } from '../results/results.ts';
 import { createEstimator } from '../statistics/estimates.ts';
-import { hasCondition, isTimed, limitsOf, targetOf } from '../training-target.ts';
 import { curveChart } from './curve-chart.ts';
 import { drawsCourses } from './draws-courses.ts';
 import { chartOverAxes, value } from './over-axes.ts';

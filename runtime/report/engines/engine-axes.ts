@@ -2,8 +2,8 @@
 import type { Expr } from '../../api/expr.ts';
 import { expressionsOf, stopConditionOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
-import { freeAxes } from '../free-axes.ts';
-import type { Results } from '../results.ts';
+import { freeAxes } from '../results/free-axes.ts';
+import type { Results } from '../results/results.ts';
 
 /** The axes with several values that the expressions read, and the other axes of their `vary` lines. */
 export function variedBy(exprs: readonly (Expr | null)[], { grid, columns }: Results): readonly string[] {

@@ -1,8 +1,8 @@
 /** Finds where an engine that selects among others, as the default does, has changed its choice within a sweep. */
 import type { Experiment } from '../../api/plan.ts';
 import type { EngineChange, EvaluationWarning } from '../../api/report.ts';
-import { namingAxes } from '../finished-points.ts';
-import { axisValueAt, type Results } from '../results.ts';
+import { namingAxes } from '../results/finished-points.ts';
+import { axisValueAt, type Results } from '../results/results.ts';
 import { kindAt } from './kind-at.ts';
 
 function engineAt(point: number, { finished, nRepeats }: Results): string | undefined {

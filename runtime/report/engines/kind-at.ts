@@ -1,7 +1,7 @@
 /** Reads the engine or the algorithm that a point has requested. */
 import type { Expr, KindValue } from '../../api/expr.ts';
 import { EvaluationError, evaluate, isKindValue } from '../../base/expr/evaluate.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../results/results.ts';
 
 /** `undefined` if the plan names none, as in results that were stored without their plan. */
 export function kindAt(expr: Expr | null, point: number, results: Results): KindValue | undefined {

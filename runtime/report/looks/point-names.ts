@@ -3,9 +3,9 @@
 import { toAxisValue } from '../../base/expr/axis-values.ts';
 import { chartPlace } from '../../charts/build/series.ts';
 import { shortLabels, valueHeadings } from '../../charts/drawing/short-labels.ts';
-import { countCombinations } from '../chart-groups.ts';
-import { namingAxes } from '../finished-points.ts';
-import { axisValueAt, type Results } from '../results.ts';
+import { countCombinations } from '../charts/chart-groups.ts';
+import { namingAxes } from '../results/finished-points.ts';
+import { axisValueAt, type Results } from '../results/results.ts';
 import { ownAxesOfRows } from './variations.ts';
 
 /** A name lists at most this many numbers of a coupled line, if one of them identifies the row. */

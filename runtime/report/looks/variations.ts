@@ -1,7 +1,7 @@
 /** Recognizes a coupled line whose rows vary a baseline, such as SGD, local SGD, and SGD with top-k. They form no grid. */
 
 import type { ExperimentGrid } from '../../base/expr/grid.ts';
-import { axisValueAt } from '../results.ts';
+import { axisValueAt } from '../results/results.ts';
 
 /**
  * Returns the axes whose values occur in the row of a point only, and so suffice to name it. `undefined` unless the

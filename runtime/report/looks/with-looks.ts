@@ -10,7 +10,7 @@ import { textOf } from '../../base/expr/chart-title.ts';
 import { chartPlace } from '../../charts/build/series.ts';
 import { MOST_COLOURS, MOST_PATTERNS } from '../../charts/drawing/series-looks.ts';
 import { shortLabels } from '../../charts/drawing/short-labels.ts';
-import { axisValueAt, type Results } from '../results.ts';
+import { axisValueAt, type Results } from '../results/results.ts';
 import { type Candidates, candidatesOf } from './candidates.ts';
 
 /** `results` save building the grid again; they are not used for a search. */

@@ -8,8 +8,8 @@ import type { Expr } from '../../api/expr.ts';
 import type { Column } from '../../api/plan.ts';
 import type { Direction, Metrics, SummaryRecord } from '../../api/run.ts';
 import { exprOfValue } from '../../base/expr/expr-of-value.ts';
-import { type Assessment, assess, worse } from '../assess.ts';
-import type { Results } from '../results.ts';
+import { type Assessment, assess, worse } from '../claims/assess.ts';
+import type { Results } from '../results/results.ts';
 
 type End = 'Low' | 'High';
 type Source = 'batch' | 'optimizer' | 'tokens' | 'step' | 'loss';

@@ -8,8 +8,8 @@ import { normalForm } from '../../base/expr/normal-form.ts';
 import { groupAt } from '../../base/expr/row-at.ts';
 import { subexpressions } from '../../base/expr/walk.ts';
 import type { Outcome } from '../../search/scores.ts';
-import { type Assessment, assess } from '../assess.ts';
-import { collectResults, type Results } from '../results.ts';
+import { type Assessment, assess } from '../claims/assess.ts';
+import { collectResults, type Results } from '../results/results.ts';
 import { awaitsDivergence } from '../statistics/outcomes.ts';
 import type { TrialRecord } from './trials.ts';
 

@@ -2,10 +2,10 @@
 import { isOperation, stopConditionOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
-import { assessTarget } from '../not-reached.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../results/results.ts';
 import type { BoundedRecord } from '../statistics/cost-range.ts';
 import { endsEarly, type Outcome } from '../statistics/outcomes.ts';
+import { assessTarget } from '../table/not-reached.ts';
 import { resultsOfTrial } from './judge-trial.ts';
 import { isValid, type RankedTrial } from './rank-trials.ts';
 import type { TrialRecord } from './trials.ts';

@@ -8,8 +8,8 @@ import { axesOfFold } from '../../base/expr/evaluate.ts';
 import { namesIn, partsOf } from '../../base/expr/walk.ts';
 import { withSentences } from '../../base/notes/answer.ts';
 import { warningNote } from '../../base/notes/note.ts';
-import { resultExpressions } from '../asked-columns.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../results/results.ts';
+import { resultExpressions } from '../table/asked-columns.ts';
 
 /** Also matches inside the name of an extreme over the steps. */
 const TEST_METRIC = /\b(?:test|ownTest)[A-Z]\w*/;

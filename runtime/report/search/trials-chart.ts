@@ -2,8 +2,8 @@
 import type { Figure } from '../../api/plan.ts';
 import { SEARCH_RUNS, type SeriesChartModel } from '../../api/report.ts';
 import { variedAxes } from '../../base/expr/searched-axes.ts';
-import { collectResults } from '../results.ts';
-import { cellOf } from '../rows.ts';
+import { collectResults } from '../results/results.ts';
+import { cellOf } from '../table/rows.ts';
 import { triedPoints } from './trials.ts';
 import { type View, viewOfAll } from './views.ts';
 

@@ -13,7 +13,7 @@ import { createGrid } from '../../base/expr/grid.ts';
 import { rowAt } from '../../base/expr/row-at.ts';
 import { searchedAxes, variedAxes } from '../../base/expr/searched-axes.ts';
 import { shownUnit } from '../../base/units/format.ts';
-import { collectResults, type Results } from '../results.ts';
+import { collectResults, type Results } from '../results/results.ts';
 import { isStopped, type TrialRecord, type TriedPoint } from './trials.ts';
 import { isWithheld, NO_SETTING } from './view-records.ts';
 

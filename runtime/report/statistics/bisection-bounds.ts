@@ -5,8 +5,8 @@ import type { Bound } from '../../api/report.ts';
 import type { Metrics } from '../../api/run.ts';
 import type { PointScope } from '../../base/expr/point-scope.ts';
 import { namesIn } from '../../base/expr/walk.ts';
-import { type Assessment, assess, worse } from '../assess.ts';
-import type { Results } from '../results.ts';
+import { type Assessment, assess, worse } from '../claims/assess.ts';
+import type { Results } from '../results/results.ts';
 import { valueOrMissing } from './bounds.ts';
 import { withoutRaw } from './quantities.ts';
 

@@ -4,7 +4,7 @@ import { normalForm } from '../../base/expr/normal-form.ts';
 import { OPERATORS } from '../../base/expr/operators.ts';
 import { namesIn, partsOf } from '../../base/expr/walk.ts';
 import { formatQuantity } from '../../base/units/format.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../results/results.ts';
 import { valueOrMissing } from './bounds.ts';
 import { createEstimator } from './estimates.ts';
 import { withoutRaw } from './quantities.ts';

@@ -2,7 +2,7 @@
 import type { Experiment } from '../../api/plan.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { namesRead } from '../../base/expr/walk.ts';
-import { takenNames } from '../visible-metrics.ts';
+import { takenNames } from '../results/visible-metrics.ts';
 import { samplesIn } from './curves.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** Says whether other seeds, or more frequent tests of the target, could change the verdict of a comparison in a claim. */
 import type { SeedDifference } from '../../api/report.ts';
 import { differByLogarithms } from '../comparison/verdict.ts';
-import type { FigureOf, Results } from '../results.ts';
+import type { FigureOf, Results } from '../results/results.ts';
 import { type Comparison, holdsFor, justAbove, valueOrMissing } from './bounds.ts';
 import { findRangeEnds, withEarliest } from './range-ends.ts';
 import { createDifferences, differenceIn } from './seed-noise.ts';

@@ -7,7 +7,7 @@ import { readsOtherRuns } from '../../base/expr/walk.ts';
 import { createScores, type ScoreAt } from '../comparison/scores.ts';
 import { earliestOf } from '../comparison/verdict.ts';
 import { runsAt } from '../curves/curve-samples.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../results/results.ts';
 import { createBoundFinder } from './bisection-bounds.ts';
 import { meanPath } from './cost-range.ts';
 import { createEstimator } from './estimates.ts';

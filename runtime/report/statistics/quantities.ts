@@ -10,7 +10,7 @@ import { OPERATORS } from '../../base/expr/operators.ts';
 import { withTolerance } from '../../base/expr/tolerant.ts';
 import { mapParts, namesIn, partsOf, readsOtherRuns } from '../../base/expr/walk.ts';
 import { withDirection, withoutDirections } from '../../base/expr/with-direction.ts';
-import { visibleMetrics } from '../visible-metrics.ts';
+import { visibleMetrics } from '../results/visible-metrics.ts';
 import { BEST_FOLDS, directionByName, foldedName } from './direction-by-name.ts';
 import { type DirectionContext, inferDirection, type Loops, loopsIn, NO_LOOPS } from './directions.ts';
 import { traitsOf } from './traits.ts';

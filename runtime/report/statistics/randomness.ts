@@ -9,7 +9,7 @@ import type { SummaryRecord } from '../../api/run.ts';
 import { CURVE_VALUE, parseCurveValueName } from '../../base/expr/curve-value.ts';
 import { createPointScopes, type MetricAt } from '../../base/expr/point-scope.ts';
 import { findCall, namesRead } from '../../base/expr/walk.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../results/results.ts';
 import { valueOrMissing } from './bounds.ts';
 import { withoutRaw } from './quantities.ts';
 import { traitsOf } from './traits.ts';

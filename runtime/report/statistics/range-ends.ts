@@ -3,7 +3,7 @@ import type { Expr } from '../../api/expr.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { compareWithinRounding } from '../../base/numbers/rounding.ts';
-import type { FigureOf, Results } from '../results.ts';
+import type { FigureOf, Results } from '../results/results.ts';
 import { boundsOf } from './bounds.ts';
 import { justInside } from './cost-range.ts';
 import { createEstimator } from './estimates.ts';

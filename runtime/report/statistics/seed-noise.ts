@@ -10,7 +10,7 @@ import { foldWithoutInterval, intervalByJackknife } from '../../base/expr/interv
 import { createPointScopes, type MetricAt } from '../../base/expr/point-scope.ts';
 import { compareWithinRounding } from '../../base/numbers/rounding.ts';
 import { formatQuantity } from '../../base/units/format.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../results/results.ts';
 import { boundsOf, type Comparison, type LowOf } from './bounds.ts';
 
 /** `undefined` without several seeds, and for figures that have no interval. */

@@ -5,7 +5,7 @@ import type { Experiment } from '../../api/plan.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { roundSample } from '../../api/training.ts';
 import { namesIn } from '../../base/expr/walk.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../results/results.ts';
 import { valueOrMissing } from './bounds.ts';
 import { type CostRange, costRangeOf, curveKeyOf } from './cost-range.ts';
 import { awaitsDivergence } from './outcomes.ts';

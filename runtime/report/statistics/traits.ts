@@ -6,7 +6,7 @@ import type { Experiment, MetricTraits } from '../../api/plan.ts';
 import type { MetricInfo } from '../../api/run.ts';
 import { PAYLOAD_METRICS, TEAM_METRICS, TIME_METRICS, TRAINING_METRICS } from '../../api/training.ts';
 import { goalOf } from '../../charts/drawing/metric-goal.ts';
-import { isUnranked } from '../sampling.ts';
+import { isUnranked } from '../question/sampling.ts';
 
 export const OF_TRAINING: readonly MetricInfo[] = [
   ...TRAINING_METRICS,

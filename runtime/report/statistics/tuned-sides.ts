@@ -6,8 +6,8 @@ import type { PointScope } from '../../base/expr/point-scope.ts';
 import { partsOf } from '../../base/expr/walk.ts';
 import { andList } from '../../base/text/and-list.ts';
 import { chosenTexts } from '../../charts/drawing/series-looks.ts';
-import { namingAxes } from '../finished-points.ts';
-import { axisValueAt, type Results } from '../results.ts';
+import { namingAxes } from '../results/finished-points.ts';
+import { axisValueAt, type Results } from '../results/results.ts';
 import { placeOfExtreme } from './estimates.ts';
 
 const MAX_NAMED = 4;

@@ -3,7 +3,7 @@ import type { ChartChoice } from '../../api/chart.ts';
 import type { ChartModel } from '../../api/report.ts';
 import type { RunRecord } from '../../api/run.ts';
 import { isCurveChart } from '../../charts/drawing/is-curve.ts';
-import { drawChosen, type WrittenChart } from '../chosen-chart.ts';
+import { drawChosen, type WrittenChart } from '../charts/chosen-chart.ts';
 import type { View } from '../search/views.ts';
 import { firstOfPoints, marked, unfinishedIn } from './curves.ts';
 

@@ -3,7 +3,7 @@ import type { Experiment } from '../../api/plan.ts';
 import type { Metrics } from '../../api/run.ts';
 import type { UnfinishedRecord } from '../../api/unfinished.ts';
 import { formatQuantity } from '../../base/units/format.ts';
-import { drawnTarget, searchedTarget, targetOf } from '../training-target.ts';
+import { drawnTarget, searchedTarget, targetOf } from '../question/training-target.ts';
 
 const MAX_METRICS = 4;
 

@@ -4,7 +4,7 @@ import type { ChartPoint, ChartSeries, SeriesChartModel } from '../../api/report
 import type { RunRecord, SummaryRecord } from '../../api/run.ts';
 import type { UnfinishedRecord } from '../../api/unfinished.ts';
 import { scaleFor } from '../../charts/build/series.ts';
-import { searchedTarget, type Target, targetOf } from '../training-target.ts';
+import { searchedTarget, type Target, targetOf } from '../question/training-target.ts';
 import { latestValues } from './latest-values.ts';
 
 /** The best finished run is drawn too, to show whether a run is hopeless. */

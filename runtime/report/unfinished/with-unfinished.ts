@@ -11,7 +11,7 @@ import { groupAt } from '../../base/expr/row-at.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { isCurveChart } from '../../charts/drawing/is-curve.ts';
 import { isSummary } from '../../charts/tables/summary-table.ts';
-import { SEED } from '../rows.ts';
+import { SEED } from '../table/rows.ts';
 import { asFailure, firstOfPoints, marked, unfinishedIn } from './curves.ts';
 import { latestValues } from './latest-values.ts';
 import { runsChart } from './runs-chart.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { ResultsView, ToPanel } from '../../../client/messages.ts';
 import { createViewSender, type ViewSender } from '../../../client/panel/view-sender.ts';
 import type { ExperimentReport } from '../../../runtime/api/report.ts';
-import { withDifference } from '../../../runtime/report/difference.ts';
+import { withDifference } from '../../../runtime/report/updates/difference.ts';
 
 const viewOf = (nRows: number, state: ResultsView['state'] = 'running'): ResultsView => ({
   ...{ experiment: 'e', file: 'e.syncline', state, problem: null, earlier: false },

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { ExperimentReport, SeriesChartModel } from '../../../runtime/api/report.ts';
 import { answerOf } from '../../../runtime/charts/drawing/answer.ts';
-import { drawChosen } from '../../../runtime/report/chosen-chart.ts';
+import { drawChosen } from '../../../runtime/report/charts/chosen-chart.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { itLong } from '../../size.ts';
 import { reportOf, runOf } from './report-of.ts';

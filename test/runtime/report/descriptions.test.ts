@@ -4,7 +4,7 @@ import { defaultsOf } from '../../../runtime/api/descriptor.ts';
 import { SAVED_WEIGHTS } from '../../../runtime/api/torch.ts';
 import { readPlainNote } from '../../../runtime/base/notes/read-plain-text.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { headlineOf } from '../../../runtime/report/headline.ts';
+import { headlineOf } from '../../../runtime/report/notes/headline.ts';
 import { describePlacement, type PlacedParts } from '../../../runtime/training/methods/placement.ts';
 import { reportOf } from './report-of.ts';
 import { rewordedReport } from './reworded.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { differenceOf, withDifference } from '../../../runtime/report/difference.ts';
+import { differenceOf, withDifference } from '../../../runtime/report/updates/difference.ts';
 
 describe('difference of two values', () => {
   it('is `undefined` for equal values', () => {

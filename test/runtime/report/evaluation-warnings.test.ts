@@ -1,7 +1,7 @@
 /** A function that fails in a column gives one warning instead of a silently empty cell. */
 
 import assert from 'node:assert/strict';
-import { headlineOf } from '../../../runtime/report/headline.ts';
+import { headlineOf } from '../../../runtime/report/notes/headline.ts';
 import { inFolder } from '../../cli/call-cli.ts';
 import { analyze } from '../../language/marks.ts';
 import { reportsOfText } from '../../language/semantics/functions/reports-of-text.ts';

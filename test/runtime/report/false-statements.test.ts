@@ -1,6 +1,6 @@
 /** Claims, notes and automatic charts describe what was measured, however the file spells it. */
 import assert from 'node:assert/strict';
-import { changingMetrics } from '../../../runtime/report/point-charts.ts';
+import { changingMetrics } from '../../../runtime/report/charts/point-charts.ts';
 import { reportOf } from './report-of.ts';
 
 describe('a claim', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { answerBelow } from '../../../runtime/charts/drawing/answer.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
-import { headlineOf } from '../../../runtime/report/headline.ts';
+import { headlineOf } from '../../../runtime/report/notes/headline.ts';
 import { reportOf, runOf } from './report-of.ts';
 
 const SAMPLES = 'training and no test samples of 3 numbers, 2 classes';

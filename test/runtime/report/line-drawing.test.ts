@@ -1,10 +1,10 @@
 /** What a line over progress draws. SGD on x²/2 from x = 1 has the loss (1 - lr)^(2t) / 2 after t steps. */
 import assert from 'node:assert/strict';
 import type { SeriesChartModel } from '../../../runtime/api/report.ts';
-import { drawChosen } from '../../../runtime/report/chosen-chart.ts';
+import { drawChosen } from '../../../runtime/report/charts/chosen-chart.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { writtenChoice } from '../../../runtime/report/default-charts/chart-line.ts';
-import { hasSamePoints } from '../../../runtime/report/same-points.ts';
+import { hasSamePoints } from '../../../runtime/report/results/same-points.ts';
 import { reportOf, runOf } from './report-of.ts';
 
 const TEAM = 'across workers(2, computeTime: 1 s) on ring(2, bandwidth: 4 B/s, latency: 0 s) using ring';

@@ -11,7 +11,7 @@ import { chartSvg } from '../../../runtime/charts/files/chart-svg.ts';
 import { fileColour } from '../../../runtime/charts/files/file-colours.ts';
 import { reportsHtml } from '../../../runtime/charts/files/report-html.ts';
 import { vegaLite } from '../../../runtime/charts/files/vega-lite.ts';
-import { drawChosen } from '../../../runtime/report/chosen-chart.ts';
+import { drawChosen } from '../../../runtime/report/charts/chosen-chart.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { pick, seededStream } from '../../seeded.ts';
 import { bySize } from '../../size.ts';

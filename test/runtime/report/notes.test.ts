@@ -13,7 +13,7 @@ import { recordSchema } from '../../../runtime/base/records/schema.ts';
 import { noteOnLateClients, noteOnQueue } from '../../../runtime/base/text/measured-notes.ts';
 import { answerBesideBest } from '../../../runtime/charts/drawing/search-answer.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
-import { headlineOf, splitDescriptions } from '../../../runtime/report/headline.ts';
+import { headlineOf, splitDescriptions } from '../../../runtime/report/notes/headline.ts';
 import { runOf } from './report-of.ts';
 import { restore, reworded, rewordedReport } from './reworded.ts';
 

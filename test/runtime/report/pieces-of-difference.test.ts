@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { differenceOf, withDifference } from '../../../runtime/report/difference.ts';
-import { piecesOf } from '../../../runtime/report/pieces-of-difference.ts';
+import { differenceOf, withDifference } from '../../../runtime/report/updates/difference.ts';
+import { piecesOf } from '../../../runtime/report/updates/pieces-of-difference.ts';
 
 describe('parts of a difference', () => {
   const rows = (n: number) => Array.from({ length: n }, (_, i) => ({ size: i, time: i / 8 }));

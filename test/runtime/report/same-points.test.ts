@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { createAnalyzer } from '../../../language/analyze.ts';
 import type { Experiment } from '../../../runtime/api/plan.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { hasSamePoints } from '../../../runtime/report/same-points.ts';
+import { hasSamePoints } from '../../../runtime/report/results/same-points.ts';
 
 const analyze = createAnalyzer(builtinCatalog, async () => undefined);
 const FILE = `

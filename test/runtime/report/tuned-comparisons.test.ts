@@ -6,7 +6,7 @@ import { seriesLegend } from '../../../runtime/charts/drawing/legend.ts';
 import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { createPointRunner, type PointRunner } from '../../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { drawChosen } from '../../../runtime/report/chosen-chart.ts';
+import { drawChosen } from '../../../runtime/report/charts/chosen-chart.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { itLong, sample } from '../../size.ts';
 import { reportOf, runOf } from './report-of.ts';

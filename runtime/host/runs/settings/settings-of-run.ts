@@ -5,7 +5,7 @@ import { rowsOf, toAxisValue } from '../../../base/expr/axis-values.ts';
 import { beforeRun, spreadPoints } from '../../../base/expr/before-run.ts';
 import { createGrid } from '../../../base/expr/grid.ts';
 import { groupAt } from '../../../base/expr/row-at.ts';
-import { axisValueAt } from '../../../report/results.ts';
+import { axisValueAt } from '../../../report/results/results.ts';
 import { isValid, pointsOfAnswer, rankedTrials } from '../../../report/search/rank-trials.ts';
 import { triedPoints } from '../../../report/search/trials.ts';
 import { compareValues, POINTS, type PointSettings, type RunSetting, SEARCH, type SettingValue } from './setting.ts';

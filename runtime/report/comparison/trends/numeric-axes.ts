@@ -1,7 +1,7 @@
 /** Finds the numeric axes along which the points of one ranking can be ordered. */
 import { groupBy } from '../../../base/group-by.ts';
 import { isNumeric } from '../../looks/point-names.ts';
-import type { Results } from '../../results.ts';
+import type { Results } from '../../results/results.ts';
 
 export interface NumericAxis {
   readonly name: string;

@@ -10,8 +10,8 @@ import { debugPoint } from '../../../../runtime/operations/debug/debug-point.ts'
 import { pointAnswer } from '../../../../runtime/operations/point-answer.ts';
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { withLineOfFault } from '../../../../runtime/report/body-faults.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
+import { withLineOfFault } from '../../../../runtime/report/notes/body-faults.ts';
 import { analyze, fullText } from '../../../language/marks.ts';
 import { cases, itLong } from '../../../size.ts';
 

@@ -10,7 +10,7 @@ import { createRunReader } from '../../../../runtime/host/records/run-reader.ts'
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
-import { withDifference } from '../../../../runtime/report/difference.ts';
+import { withDifference } from '../../../../runtime/report/updates/difference.ts';
 import { itLong } from '../../../size.ts';
 import { allReduce, experiment, name, numbersAxis, ringTopology } from '../../operations/sample-experiment.ts';
 

@@ -5,7 +5,7 @@ import type { RandomStream } from '../../../../runtime/api/random.ts';
 import type { ExperimentReport } from '../../../../runtime/api/report.ts';
 import { readReport } from '../../../../runtime/base/records/report-schema.ts';
 import { chartLineOf } from '../../../../runtime/report/default-charts/chart-line.ts';
-import { headlineOf } from '../../../../runtime/report/headline.ts';
+import { headlineOf } from '../../../../runtime/report/notes/headline.ts';
 import { pick, seededStream } from '../../../seeded.ts';
 import { cases } from '../../../size.ts';
 import { reportOf, runOf } from '../report-of.ts';

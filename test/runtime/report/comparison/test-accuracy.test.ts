@@ -1,7 +1,7 @@
 /** An answer that ranks classifiers by their training loss says if the test accuracy has another winner. */
 import assert from 'node:assert/strict';
 import { createReport } from '../../../../runtime/report/create-report.ts';
-import { headlineOf } from '../../../../runtime/report/headline.ts';
+import { headlineOf } from '../../../../runtime/report/notes/headline.ts';
 import { runOf } from '../report-of.ts';
 
 /** `sgd` has the lower loss. `accuracies` replace the test accuracies of `sgd` and `adam`, by seed. */

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { answerOf } from '../../../../runtime/charts/drawing/answer.ts';
 import { summaryOf } from '../../../../runtime/host/runs/run-summary.ts';
 import { linesOf } from '../../../../runtime/report/comparison/roles.ts';
-import { headlineOf } from '../../../../runtime/report/headline.ts';
+import { headlineOf } from '../../../../runtime/report/notes/headline.ts';
 import { anyExperimentOf } from '../../../language/experiment-of.ts';
 import { reportOf } from '../report-of.ts';
 

@@ -1,7 +1,7 @@
 /** What one run says about its randomness, compared with what further seeds show. */
 import assert from 'node:assert/strict';
 import { equalWithinRounding } from '../../../../runtime/base/numbers/rounding.ts';
-import { collectResults } from '../../../../runtime/report/results.ts';
+import { collectResults } from '../../../../runtime/report/results/results.ts';
 import { anyDependsOnSeed } from '../../../../runtime/report/statistics/randomness.ts';
 import { sample } from '../../../size.ts';
 import { runOf } from '../report-of.ts';

@@ -1,0 +1,156 @@
+/** Evaluates the figures of a chart, as the data that its kind arranges. */
+
+import type { ChartData, ChartDescriptor, FigureInfo, ListedFigure, SampleGroup } from '../../api/chart.ts';
+import type { MeasuredRow } from '../../api/measurement.ts';
+import type { Chart, Experiment, Figure } from '../../api/plan.ts';
+import { textsOf } from '../../charts/build/params.ts';
+import { networkDetail } from '../../charts/network/network-detail.ts';
+import type { CurveFacts } from '../curves/curve-samples.ts';
+import type { Results } from '../results/results.ts';
+import { endsEarly } from '../statistics/outcomes.ts';
+import { distinguishingAxes, type Group, groupsOf, PLACE } from './chart-groups.ts';
+import { networksIn, withNetworkColumns } from './chart-networks.ts';
+import { type SampledOver, sampledOver, samplesOf } from './chart-samples.ts';
+import { labelMixedPositions } from './label-mixed-positions.ts';
+import { measuredGroups } from './measured.ts';
+import { type Asked, askedFor } from './point-samples.ts';
+
+export function infoOf({ expr, label, unit }: Figure, { quantities }: Results): FigureInfo {
+  const better = quantities.directionOf(expr);
+  return { label, unit, ...(better && { better }) };
+}
+
+interface SharedByParts {
+  /** Receives the points whose runs the chart shows. */
+  readonly pointsRead: Set<number>;
+  /** All quantities of a table, which together decide its rows. */
+  readonly siblings: readonly Figure[];
+  /** Receives the facts of the groups that are curves. */
+  readonly curves: Map<SampleGroup, CurveFacts>;
+  /** Receives the axis values and the points of each group, in order. */
+  readonly sources?: Group[];
+}
+
+/** The evaluated figures of a chart. */
+export function chartData(
+  chart: Chart,
+  kind: ChartDescriptor,
+  results: Results,
+  experiment: Experiment,
+  { pointsRead, siblings, curves, sources }: SharedByParts = {
+    pointsRead: new Set(),
+    siblings: [],
+    curves: new Map(),
+  },
+): ChartData {
+  const entries = Object.entries(chart.args);
+  const figures = Object.fromEntries(
+    entries.flatMap(([param, arg]) => (arg.is === 'figure' ? [[param, arg.figure]] : [])),
+  );
+  const axes = Object.fromEntries(entries.flatMap(([param, arg]) => (arg.is === 'axis' ? [[param, arg.name]] : [])));
+  const asked = askedFor(
+    figures,
+    axes,
+    Object.keys(figures).filter((param) => kind.params[param]?.spread),
+  );
+  const over = sampledOver(figures, experiment, chart);
+  const context: Sampling = { chart, over, results, experiment, pointsRead, curves };
+  const unitOfAxis = (figure: Figure | undefined): string =>
+    experiment.axes.flatMap(({ axes: both }) => both).find(({ name }) => name === figure?.label)?.unit ?? '';
+  const amounts = Object.entries(figures).flatMap(([param, figure]) => (param === PLACE ? [] : [figure]));
+  const rows = entries
+    .flatMap(([, arg]) => (arg.is === 'measured' ? arg.rows : []))
+    .filter((row) => isInFacet(row, results));
+  const titled = (figure: Figure, param: string, index: number): Figure => {
+    const titles = chart.args[param];
+    return {
+      ...figure,
+      label:
+        (titles?.is === 'value' && kind.params[param]?.takesSeveral && textsOf(titles.value)[index]) || figure.label,
+    };
+  };
+  const own = groups([...amounts, ...siblings], context);
+  for (const group of own) sources?.push(group);
+  const detail = networkDetail(kind, chart.args);
+  return {
+    title: chart.title,
+    groups: labelMixedPositions(sampled(own, asked, context), PLACE, unitOfAxis(figures[PLACE])),
+    lists: Object.fromEntries(
+      entries.flatMap(([param, arg]) =>
+        arg.is === 'figures'
+          ? [[param, arg.figures.map((figure, i) => listed(param, titled(figure, `${param}Title`, i), asked, context))]]
+          : [],
+      ),
+    ),
+    measured:
+      rows.length === 0
+        ? []
+        : measuredGroups(
+            rows,
+            asked,
+            experiment.columns,
+            distinguishingAxes(chart, amounts, results, experiment.columns, over === 'points'),
+          ),
+    field: fieldIn(results),
+    ...(detail && { networks: networksIn(detail, results, experiment) }),
+  };
+}
+
+/** Measurements without a column for the axis of a grid appear in all of its plots. */
+const isInFacet = ({ values, words }: MeasuredRow, { facet }: Results): boolean =>
+  !facet || (values[facet.axis] ?? words?.[facet.axis] ?? facet.value) === facet.value;
+
+interface Sampling extends Omit<SharedByParts, 'siblings'> {
+  readonly chart: Chart;
+  readonly over: SampledOver;
+  readonly results: Results;
+  readonly experiment: Experiment;
+}
+
+function groups(figures: readonly Figure[], { chart, over, results, experiment }: Sampling): readonly Group[] {
+  const columns = chart.kind === 'table' ? withNetworkColumns(experiment) : experiment.columns;
+  return groupsOf(chart, figures, results, columns, over === 'points');
+}
+
+function sampled(
+  found: readonly Group[],
+  asked: Asked,
+  { over, results, experiment, pointsRead, curves }: Sampling,
+): SampleGroup[] {
+  return found.map(({ name, points }) => {
+    const chosen = points.length === 1 && results.chosenAt?.(points[0]);
+    const read = new Set<number>();
+    const { samples, facts } = samplesOf(points, asked, over, results, experiment, read);
+    for (const point of read) pointsRead.add(point);
+    const isCut =
+      over === 'steps' && read.size > 0 && [...read].every((point) => results.outcomesAt(point).some(endsEarly));
+    const group: SampleGroup = { name, samples, ...(chosen && { chosen }), ...(isCut && { endsEarly: true }) };
+    if (facts) curves.set(group, facts);
+    return group;
+  });
+}
+
+/**
+ * A figure of a list, with its own groups, at the positions of the chart. In a chart of particles it is evaluated per
+ * run.
+ */
+function listed(param: string, figure: Figure, { figures }: Asked, context: Sampling): ListedFigure {
+  const own: Sampling = { ...context, over: context.over === 'particles' ? 'points' : context.over };
+  const place = figures[PLACE];
+  const asked = askedFor({ ...(place && own.over === context.over && { [PLACE]: place }), [param]: figure }, {}, []);
+  const withoutSeries = {
+    ...context.chart,
+    args: Object.fromEntries(Object.entries(context.chart.args).filter(([, arg]) => arg.is !== 'axis')),
+  };
+  return {
+    ...infoOf(figure, context.results),
+    groups: sampled(groups([figure], { ...own, chart: withoutSeries }), asked, own),
+  };
+}
+
+/** From the first run that has it; all runs of one problem have the same field. */
+function fieldIn({ finished, facet }: Results): ChartData['field'] {
+  for (const record of finished)
+    if (record?.type === 'summary' && record.field && facet?.has(record.point) !== false) return record.field;
+  return null;
+}

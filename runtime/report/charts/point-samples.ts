@@ -1,0 +1,79 @@
+/** Evaluates the figures of a chart at one point, with their spread over the seeds. */
+import type { Sample } from '../../api/chart.ts';
+import type { Expr } from '../../api/expr.ts';
+import type { Figure } from '../../api/plan.ts';
+import type { Cell } from '../../api/report.ts';
+import { isRanged } from '../plans/ends-of-ranges.ts';
+import { axisValueAt, type Results } from '../results/results.ts';
+import { valueOrMissing } from '../statistics/bounds.ts';
+import type { Estimate, Estimator } from '../statistics/estimates.ts';
+
+/** The name that only charts have for the number of a step. */
+export const STEP = 'step';
+
+/** What is evaluated for each sample, by chart parameter. */
+export interface Asked {
+  readonly figures: Readonly<Record<string, Figure>>;
+  readonly axes: Readonly<Record<string, string>>;
+  /** Parameters whose spread over repeated runs is needed. */
+  readonly spread: readonly string[];
+  /** All keys with `null`. Samples are copies of it, because adding keys one by one is slow. */
+  readonly empty: Readonly<Record<string, Cell>>;
+}
+
+export function askedFor(figures: Asked['figures'], axes: Asked['axes'], spread: Asked['spread']): Asked {
+  const names = [...Object.keys(figures), ...Object.keys(axes)];
+  return { figures, axes, spread, empty: Object.fromEntries(names.map((name) => [name, null])) };
+}
+
+export function sampleAt(point: number, asked: Asked, results: Results, estimator: Estimator): Sample {
+  const gaps: Estimate[] = [];
+  const values = valuesAt(point, asked, results, (expr) => {
+    const estimate = estimator.centreOf(expr, point);
+    if (estimate.missing) gaps.push(estimate);
+    return estimate.value;
+  });
+  const outcome = gaps.find((gap) => gap.outcome)?.outcome;
+  const isUnreached = gaps.some(({ missing }) => missing?.isUnreached);
+  if (outcome || isUnreached) return { values, ...(isUnreached && { isUnreached }), ...(outcome && { outcome }) };
+  const ranges = rangesAt(point, asked, results);
+  if (ranges) return { values, spread: ranges };
+  if (results.nRepeats < 2) return { values };
+  const spread = asked.spread.flatMap((param) => {
+    const found = typeof values[param] === 'number' && estimator.spreadOf(asked.figures[param].expr, point);
+    return found ? [[param, found] as const] : [];
+  });
+  return spread.length > 0 ? { values, spread: Object.fromEntries(spread) } : { values };
+}
+
+/** The ranges of figures that follow one metric of a plan, such as `24 * days`, if it is compared at the same loss. */
+function rangesAt(point: number, { figures, spread }: Asked, results: Results): Sample['spread'] {
+  const { finished, nRepeats, quantities } = results;
+  const run = finished[point * nRepeats];
+  if (run?.type !== 'summary' || !isRanged(run.metrics)) return undefined;
+  const ranges = spread.flatMap((param) => {
+    const { expr } = figures[param];
+    const metric = quantities.monotonicIn(expr);
+    if (!metric) return [];
+    const [mean, low, high] = ['', 'Low', 'High'].map((end) =>
+      Number(valueOrMissing(quantities.resolve(expr), results.scopesWith(() => run.metrics[metric + end])(point, 0))),
+    );
+    if (![mean, low, high].every(Number.isFinite)) return [];
+    return [
+      [param, { mean, min: Math.min(low, high), max: Math.max(low, high), std: 0, ci95: 0, isOfLaw: true }] as const,
+    ];
+  });
+  return ranges.length > 0 ? Object.fromEntries(ranges) : undefined;
+}
+
+export function valuesAt(
+  point: number,
+  { figures, axes, empty }: Asked,
+  { grid }: Results,
+  cellAt: (expr: Expr) => Cell,
+): Record<string, Cell> {
+  const values = { ...empty };
+  for (const param of Object.keys(figures)) values[param] = cellAt(figures[param].expr);
+  for (const param of Object.keys(axes)) values[param] = axisValueAt(grid, point, axes[param]);
+  return values;
+}

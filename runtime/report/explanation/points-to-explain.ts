@@ -1,0 +1,37 @@
+/** Selects the points for **Explain** under the answer. The comparison in the report has already ranked them. */
+import type { ExperimentReport } from '../../api/report.ts';
+import { hasAxisValues } from '../../charts/tables/point-key.ts';
+import type { Row } from '../../charts/tables/seed-means.ts';
+
+/** Workloads and plans have no explanation. Only trainings record the first metric, and only collectives the second. */
+const EXPLAINABLE_METRICS = ['diverged', 'timeLowerBound'];
+
+/** One run of the only or best point, and one of its nearest rival. Empty if there is nothing to explain. */
+export function pointsToExplain(report: ExperimentReport): readonly Row[] {
+  const { rows, metrics } = report;
+  if (!metrics.some(({ name }) => EXPLAINABLE_METRICS.includes(name))) return [];
+  const [leaders = [], rivals = []] = leadingPoints(report).map((axes) =>
+    rows.filter((row) => hasAxisValues(row, axes)),
+  );
+  const [leader] = leaders;
+  if (!leader) return [];
+  const rival = rivals.find(({ seed }) => seed === leader.seed) ?? rivals.at(0);
+  return rival ? [leader, rival] : [leader];
+}
+
+/** The axis values of at most two points. Of several conditions, it takes the last with a winner, such as the largest size. */
+function leadingPoints({ comparison, searches, progress }: ExperimentReport): readonly Row[] {
+  const conditions = comparison?.criteria[0].conditions ?? [];
+  const condition = conditions.findLast(({ winner }) => winner !== undefined) ?? conditions.at(-1);
+  if (comparison && condition?.ranking.length) {
+    const leaders = condition.ranking.slice(0, comparison.candidates.length > 0 ? 2 : 1);
+    const tunedAxes = Object.keys(comparison.roles).filter((axis) => comparison.roles[axis] === 'tuned');
+    return leaders.flatMap(({ axes, tuned }) => {
+      const values = { ...condition.at, ...axes, ...tuned };
+      // Earlier versions did not store the best settings.
+      return tuned || tunedAxes.every((axis) => axis in values) ? [values] : [];
+    });
+  }
+  if (searches) return searches.flatMap(({ at, best }) => best.map(({ axes }) => ({ ...at, ...axes }))).slice(0, 1);
+  return progress.total === (progress.seeds ?? 1) ? [{}] : [];
+}

@@ -1,0 +1,67 @@
+/** Collects the notes of all runs, each once. */
+
+import type { Note, NoteOrText } from '../../api/note.ts';
+import type { SummaryRecord } from '../../api/run.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { DATA_CODE, dataNote } from '../../base/notes/data-note.ts';
+import { givenNotes, textOfNote } from '../../base/notes/note.ts';
+import { PLAIN_TEXT, readPlainNote } from '../../base/notes/read-plain-text.ts';
+import { createNames } from '../looks/point-names.ts';
+import type { Results } from '../results/results.ts';
+
+type Runs = readonly SummaryRecord[];
+
+const isMeasured = ({ data }: Note): boolean => typeof data?.severity === 'number';
+const hasNote = ({ notes = [] }: SummaryRecord, { text }: Note): boolean => notes.includes(text);
+
+export function notesOfRuns(results: Results): readonly NoteOrText[] {
+  const runs = results.finished.filter((record) => record?.type === 'summary');
+  const distinct = [...groupBy(runs.filter(({ notes }) => notes).flatMap(givenNotes), textOfNote).values()].map(
+    ([note]) => (typeof note === 'string' ? readPlainNote(note) : note),
+  );
+  return [...groupBy(distinct, (note) => (isMeasured(note) ? note.code : note.text)).values()].map((alike) => {
+    const [note] = alike;
+    if (isMeasured(note)) return mostSevere(alike, runs, results);
+    if (note.code === DATA_CODE) return withAxisOfData(note, runs, results);
+    const text = note.text + scopeText(note, runs, results);
+    return note.code === PLAIN_TEXT ? text : { ...note, text };
+  });
+}
+
+/** ` (3 of 16 runs, with torus)` for a note that only some runs have. */
+function scopeText(note: Note, runs: Runs, results: Results): string {
+  const affected = runs.filter((run) => hasNote(run, note));
+  if (affected.length === 0 || affected.length === runs.length) return '';
+  const [first] = affected;
+  const shared = Object.keys(first.axes).filter((name) =>
+    affected.every(({ axes }) => axes[name] === first.axes[name]),
+  );
+  const place = createNames(results, shared)(first.point);
+  return ` (${affected.length} of ${runs.length} runs${place && `, with ${place}`})`;
+}
+
+/** Of notes that differ only in a measured value, the most severe one, with its point. */
+function mostSevere(alike: readonly Note[], runs: Runs, { grid, describePoint }: Results): Note {
+  const note = alike.reduce((worst, other) =>
+    Number(other.data?.severity) > Number(worst.data?.severity) ? other : worst,
+  );
+  const affected = runs.filter((run) => hasNote(run, note));
+  if (affected.length === runs.length) return note;
+  const names = new Set(grid.axes.map(({ name }) => name));
+  const place = names.size > 0 ? `with ${describePoint(affected[0].point, names)}, ` : '';
+  const texts = new Set(alike.map(textOfNote));
+  const count = runs.filter(({ notes = [] }) => notes.some((other) => texts.has(other))).length;
+  return { ...note, text: `${place}${note.text}${count > 1 ? ` (the most affected of ${count} such runs)` : ''}` };
+}
+
+/** If an axis selects the data set, the note names its value of that axis. */
+function withAxisOfData(note: Note, runs: Runs, { grid, describePoint }: Results): Note {
+  if (runs.every((run) => hasNote(run, note))) return note;
+  const first = runs.find((run) => hasNote(run, note))!;
+  const axis = grid.axes.find(({ name }) =>
+    runs.every((run) => hasNote(run, note) === (run.axes[name] === first.axes[name])),
+  );
+  return axis
+    ? dataNote(String(note.data?.samples), note.role, describePoint(first.point, new Set([axis.name])))
+    : note;
+}

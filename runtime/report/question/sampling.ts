@@ -1,0 +1,22 @@
+/** Recognizes experiments that sample a density. Their particles should differ, so agreement is no merit. */
+import type { Expr } from '../../api/expr.ts';
+import type { Experiment } from '../../api/plan.ts';
+import { namesIn } from '../../base/expr/walk.ts';
+
+/** Plans up to version 0.9.0 have no flag, and are recognized by the metrics of their built-in densities. */
+const EARLIER_METRICS = ['expectedLogDensity', 'nearestDistance', 'kernelWidth'];
+
+export function isSampling({ samplesDensity, metrics }: Experiment): boolean {
+  const has = (wanted: string): boolean => metrics.some(({ name }) => name === wanted);
+  return samplesDensity ?? (has('logDensity') && EARLIER_METRICS.some(has));
+}
+
+/** Whether a metric has no better direction here, in spite of its record and its name. The goal of a search keeps its own. */
+export const isUnranked = (metric: string, experiment: Experiment): boolean =>
+  metric === 'consensusError' &&
+  isSampling(experiment) &&
+  !experiment.search?.goals.some(({ label }) => label === metric);
+
+/** The same for an expression in normal form, unless it states its own direction. */
+export const readsUnranked = (expr: Expr, experiment: Experiment): boolean =>
+  !('better' in expr) && [...namesIn(expr)].some((name) => isUnranked(name, experiment));

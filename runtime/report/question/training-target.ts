@@ -1,0 +1,117 @@
+/** The metric by which the runs of a training are compared, and the value that `until` asks of it. */
+
+import type { Expr } from '../../api/expr.ts';
+import { isOperation, stopConditionOf } from '../../api/operations.ts';
+import { type Experiment, goalsOf } from '../../api/plan.ts';
+import { figuresIn } from '../../base/expr/chart-figures.ts';
+import { normalForm } from '../../base/expr/normal-form.ts';
+import { namesIn } from '../../base/expr/walk.ts';
+import { isGame } from '../../bodies/methods/problems/players.ts';
+import { bodiesIn } from '../../bodies/watch/measures-in.ts';
+import { goalOf } from '../../charts/drawing/metric-goal.ts';
+import { PROGRESS_METRICS } from '../../charts/drawing/progress-metrics.ts';
+import type { FinishedPoint } from '../results/finished-points.ts';
+import type { Results } from '../results/results.ts';
+import { visibleMetrics } from '../results/visible-metrics.ts';
+import { OF_TRAINING, traitsOf } from '../statistics/traits.ts';
+import { cellOf } from '../table/rows.ts';
+import { isSampling, isUnranked } from './sampling.ts';
+
+export interface Target {
+  readonly metric: string;
+  readonly unit: string;
+  /** Which values are better; `undefined` if that is not known. */
+  readonly best: 'low' | 'high' | undefined;
+  /** The other side of the comparison of `until`. */
+  readonly limit?: Expr;
+}
+
+/** Conditions on these set a budget, not a target. */
+const BUDGETS: readonly string[] = [...PROGRESS_METRICS, 'steps', 'cost'];
+
+/** Without a comparison in `until`, it is the first metric of the problem, or the gradient norm of a written game. */
+export function targetOf(experiment: Experiment): Target {
+  const metrics = visibleMetrics(experiment);
+  const condition = stopConditionOf(experiment.run);
+  const compared = condition ? comparisonOf(normalForm(condition)) : [];
+  for (const { name, best, limit } of compared) {
+    const unit = metrics.find((metric) => metric.name === name)?.unit;
+    const isFixed = !metrics.some((metric) => namesIn(limit).has(metric.name));
+    if (unit !== undefined && !BUDGETS.includes(name)) return { metric: name, unit, best, ...(isFixed && { limit }) };
+  }
+  if (metrics.some(({ name }) => name === 'gradientNorm') && [...bodiesIn(experiment).keys()].some(isGame)) {
+    return { metric: 'gradientNorm', unit: '', best: 'low' };
+  }
+  // What every training measures says nothing about the quality of a sample.
+  const candidates = isSampling(experiment)
+    ? metrics.filter(({ name }) => !OF_TRAINING.some((metric) => metric.name === name))
+    : metrics;
+  const { name = '', unit = '' } =
+    candidates.find((metric, i) =>
+      goalOf({ ...(i === 0 && traitsOf(metric.name, experiment)), label: metric.name, unit: '' }),
+    ) ??
+    metrics[0] ??
+    {};
+  return { metric: name, unit, best: goalOf({ ...traitsOf(name, experiment), label: name, unit }) };
+}
+
+/** The metric that a search optimizes, unless it is a cost of reaching the target. */
+export function searchedTarget(experiment: Experiment): Target | undefined {
+  const [goal] = goalsOf(experiment);
+  const metric = visibleMetrics(experiment).find(({ name }) => name === goal?.label && !BUDGETS.includes(name));
+  return metric && { metric: metric.name, unit: metric.unit, best: goal.direction === 'minimize' ? 'low' : 'high' };
+}
+
+/** The metric that the first chart shows, if its `y` reads exactly one. */
+export function drawnTarget(experiment: Experiment): Target | undefined {
+  const figures = figuresIn(experiment.charts[0]?.args.y).slice(0, 1);
+  const [drawn, ...others] = visibleMetrics(experiment).filter(({ name }) =>
+    figures.some(({ expr }) => namesIn(expr).has(name)),
+  );
+  if (!drawn || others.length > 0 || BUDGETS.includes(drawn.name)) return undefined;
+  // A schedule is a setting, not a result.
+  if (drawn.name === 'learningRate') return undefined;
+  return {
+    metric: drawn.name,
+    unit: drawn.unit,
+    best: isUnranked(drawn.name, experiment)
+      ? undefined
+      : goalOf({ ...traitsOf(drawn.name, experiment), label: drawn.name, unit: drawn.unit }),
+  };
+}
+
+/** A comparison, read from both sides. */
+function comparisonOf(condition: Expr): readonly { name: string; best: 'low' | 'high'; limit: Expr }[] {
+  if (condition.op !== 'binary' || !/^[<>]/.test(condition.operator)) return [];
+  const [small, large] = condition.operator.startsWith('<')
+    ? [condition.left, condition.right]
+    : [condition.right, condition.left];
+  return [
+    ...(small.op === 'name' ? [{ name: small.name, best: 'low' as const, limit: large }] : []),
+    ...(large.op === 'name' ? [{ name: large.name, best: 'high' as const, limit: small }] : []),
+  ];
+}
+
+/** The different values that `until` asks for at these points. */
+export function limitsOf({ limit }: Target, points: readonly FinishedPoint[], results: Results): readonly number[] {
+  if (!limit) return [];
+  const asked = namesIn(limit).size === 0 ? points.slice(0, 1) : points;
+  const values = asked.map(({ point }) => cellOf(limit, results.scopeAt(point)));
+  return [...new Set(values.filter((value) => typeof value === 'number'))];
+}
+
+/** Whether the runs end at a condition that they can miss, unlike a budget such as `wallClock >= 1 h`. */
+export function hasCondition(experiment: Experiment): boolean {
+  const condition = stopConditionOf(experiment.run);
+  if (!condition) return false;
+  const read = namesIn(condition);
+  return visibleMetrics(experiment).some(({ name }) => read.has(name) && !BUDGETS.includes(name));
+}
+
+/** Whether simulated time passes in the runs. */
+export const isTimed = (points: readonly FinishedPoint[]): boolean =>
+  points.some(({ runs }) => (runs[0].metrics.elapsedTime ?? 0) > 0);
+
+/** Under a budget such as `for 50 s`, fewer steps or bytes are no gain. */
+export const isCostUnderBudget = (expr: Expr, { run }: Experiment, { quantities }: Results): boolean =>
+  isOperation('train', run) && run.stop.form === 'budget' && quantities.isCost(quantities.metricOf(expr) ?? '');

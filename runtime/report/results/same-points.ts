@@ -1,0 +1,54 @@
+/**
+ * Whether two versions of an experiment run the same points, so that the results of one can be drawn and judged as the
+ * other says.
+ */
+import type { Experiment } from '../../api/plan.ts';
+import { outsideCharts } from '../charts/outside-charts.ts';
+
+export function hasSamePoints(one: Experiment, other: Experiment): boolean {
+  if (pointsOf(one) !== pointsOf(other)) return false;
+  // Charts of plugins are drawn in the run.
+  return outsideCharts(other).length === 0 || JSON.stringify(one.charts) === JSON.stringify(other.charts);
+}
+
+/** Everything that a run reads, as text. */
+function pointsOf(experiment: Experiment): string {
+  const { seed, repeat, run, metrics, trace, particles, field, watches, derived, axes, search, columns } = experiment;
+  const parts = [
+    seed,
+    repeat,
+    run,
+    metrics,
+    trace,
+    particles,
+    field,
+    watches,
+    derived,
+    axes,
+    search,
+    experiment.network,
+    experiment.computed,
+  ];
+  const used = new Set<string>();
+  // A `let` line that reads only axes can be part of the run, also through another one.
+  const visit = (part: unknown): void => {
+    if (typeof part !== 'object' || part === null) return;
+    const { op, name } = part as { readonly op?: unknown; readonly name?: unknown };
+    if (op === 'name' && typeof name === 'string' && !used.has(name)) {
+      used.add(name);
+      visit(columns.find((column) => column.name === name)?.expr);
+    }
+    Object.values(part).forEach(visit);
+  };
+  visit(parts);
+  const unlabelled = JSON.stringify([run, derived], withoutLabel);
+  const others = parts.filter((part) => part !== run && part !== derived);
+  return (
+    unlabelled +
+    JSON.stringify([others, columns.filter(({ name }) => used.has(name)).map(({ calls: _, ...column }) => column)])
+  );
+}
+
+/** Labels are the text as written, such as the path of a data file. Outside of axes, no result depends on them. */
+const withoutLabel = (key: string, value: unknown): unknown =>
+  key === 'label' && typeof value === 'string' ? undefined : value;
