@@ -103,9 +103,10 @@ export async function submit(
     return 0;
   }
 
+  // `isTimed` follows from the rest of a plan, and earlier submissions lack it.
   const hashOf = (plans: readonly Experiment[]): string =>
     createHash('sha256')
-      .update(canonicalJson([version, plans, options.tasks, seed, quick]))
+      .update(canonicalJson([version, plans.map(({ isTimed: _, ...plan }) => plan), options.tasks, seed, quick]))
       .digest('hex');
   const content = hashOf(withRelativeAddresses(experiments, pathToFileURL(path.resolve(cwd, file)).href));
   if (submission && ![content, hashOf(experiments)].includes(submission.content))

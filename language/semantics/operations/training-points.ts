@@ -38,7 +38,7 @@ export function samplesDensity({ varied, names, at }: TrainingPoints): boolean {
 }
 
 /** More would delay a key press. */
-const MAX_CHECKED_POINTS = 16;
+export const MAX_CHECKED_POINTS = 16;
 
 /** The number of steps after which a run ends at the latest, if the line states it. */
 export function stepLimitAt({ stop }: Train, pick: Pick, columns: readonly Column[]): number | undefined {
