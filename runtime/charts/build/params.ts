@@ -116,7 +116,7 @@ export const TRIALS_PARAM = {
     kind: 'choice',
     optional: true,
     choices: {
-      best: 'Only the best trial of each search, unless the chart reads a searched axis. This is the default.',
+      best: 'Only the best trial of each search, unless the chart is drawn over a searched axis. This is the default.',
       all: 'Every trial of the search.',
     },
     doc: 'Which trials of a search the chart shows.',

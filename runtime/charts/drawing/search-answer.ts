@@ -115,9 +115,13 @@ function answerOfSearch(
 }
 
 function whyNoPoint(rows: ExperimentReport['rows']): string {
-  if (rows.some(({ outcome }) => outcome === 'reached')) return 'no point has reached its condition with all its seeds';
-  const hasCompleteRun = rows.some(({ outcome = 'finished' }) => outcome === 'finished');
-  return hasCompleteRun ? 'no point has a result' : 'no run has reached its condition';
+  const count = (wanted: string): number => rows.filter(({ outcome = 'finished' }) => outcome === wanted).length;
+  const nDiverged = count('diverged');
+  if (rows.length === 0) return 'every run has failed';
+  if (nDiverged === rows.length) return nDiverged === 1 ? 'the run diverged' : `all ${nDiverged} runs diverged`;
+  const diverged = nDiverged > 0 ? `, and ${nDiverged} of ${rows.length} runs diverged` : '';
+  if (count('reached') > 0) return `no point has reached its condition with all its seeds${diverged}`;
+  return `${count('missed') > 0 ? 'no run has reached its condition' : 'no point has a result'}${diverged}`;
 }
 
 /** Whether some fresh seeds have no result. The mean of the others would favour the point, so it is never shown. */

@@ -1,6 +1,6 @@
 /**
  * The report of a search. Its table has all trials, like that of an ordinary experiment. Claims are judged at the best
- * point, and charts show the best points, unless they read a searched axis or have `trials: all`.
+ * point, and charts show the best points, unless `showsAllTrials` says otherwise.
  */
 
 import type { Chart, ClaimPlace, Experiment } from '../../api/plan.ts';
@@ -8,7 +8,6 @@ import type { ExperimentReport, SearchResult } from '../../api/report.ts';
 import type { HeaderRecord, RunRecord } from '../../api/run.ts';
 import { createGrid } from '../../base/expr/grid.ts';
 import { variedAxes } from '../../base/expr/searched-axes.ts';
-import { namesIn } from '../../base/expr/walk.ts';
 import { chosenTexts } from '../../charts/drawing/series-looks.ts';
 import { importance } from '../../search/importance.ts';
 import { type Place, placeOf } from '../../search/space.ts';
@@ -26,6 +25,7 @@ import { frontOf, isValid, type RankedTrial, rankedTrials } from './rank-trials.
 import { type Representative, representativeOf } from './representative.ts';
 import { frontChart, type NamedSearch, progressChart } from './search-charts.ts';
 import { type SearchedSpace, searchedSpace } from './searched-space.ts';
+import { showsAllTrials, unnamedAxes } from './shows-all-trials.ts';
 import { isStopped, triedPoints } from './trials.ts';
 import { withheld } from './view-records.ts';
 import { resultsOfView, type View, viewOfAll, viewOfBest } from './views.ts';
@@ -84,28 +84,6 @@ export function shownIn(chart: Chart, experiment: Experiment, records: readonly 
   return showsAllTrials(chart, experiment) ? all : best;
 }
 
-export function showsAllTrials({ kind, args }: Chart, { axes, columns }: Experiment): boolean {
-  if (args.trials?.is === 'value' && args.trials.value === 'all') return true;
-  const searched = new Set(
-    axes.filter((group) => group.searched).flatMap((group) => group.axes.map(({ name }) => name)),
-  );
-  const seen = new Set<string>();
-  const reads = (name: string): boolean => {
-    if (searched.has(name)) return true;
-    if (seen.has(name)) return false;
-    seen.add(name);
-    const column = columns.find((one) => one.name === name);
-    return column !== undefined && [...namesIn(column.expr)].some(reads);
-  };
-  return Object.values(args).some((arg) => {
-    if (arg.is === 'axis') return reads(arg.name);
-    // A table with `value: lr` lists the chosen learning rates.
-    if (kind === 'table') return false;
-    const figures = arg.is === 'figure' ? [arg.figure] : arg.is === 'figures' ? arg.figures : [];
-    return figures.some(({ expr }) => [...namesIn(expr)].some(reads));
-  });
-}
-
 /** `plainReport` creates the report of an ordinary experiment. */
 export function createSearchReport(
   experiment: Experiment,
@@ -125,7 +103,12 @@ export function createSearchReport(
   const ofAll = collectResults(all.experiment, all.records);
   const charts = experiment.charts.map((chart, place) =>
     showsAllTrials(chart, experiment)
-      ? createChart(all.experiment.charts[place], place, ofAll, all.experiment)
+      ? createChart(
+          all.experiment.charts[place],
+          place,
+          { ...ofAll, separateAxes: unnamedAxes(chart, experiment) },
+          all.experiment,
+        )
       : createChart(chart, place, atBest, best.experiment),
   );
   const named = namedSearches(experiment, ranked).filter((search) => search.ranked.length > 0);
