@@ -138,6 +138,16 @@ describe('the final model of a run', () => {
     assert.throws(() => table('weights', { loss: 2.62501 }), /loss = 2.625 instead of the recorded 2.62501/);
   });
 
+  it('gives the weights of a record whose simulated times differ, unless its loss differs too', async () => {
+    const { table, metrics } = await trained(
+      `leastSquares(${RATES}) with sgd(0.1) across workers(2, computeTime: 1 ms, price: 2) on ring(2, bandwidth: 1 MB/s) using ring for 3 steps`,
+    );
+    const times = { wallClock: 9, elapsedTime: 9, communicationTime: 8, idleShare: 0.5, cost: 7 };
+    for (const name of Object.keys(times)) assert.equal(typeof metrics[name], 'number', name);
+    assert.deepEqual(table('weights', { ...metrics, ...times }), table('weights'));
+    assert.throws(() => table('weights', { ...metrics, ...times, loss: 123 }), /instead of the recorded 123/);
+  });
+
   it('lists the weights of each worker beside their mean', async () => {
     const { table } = await trained(
       `leastSquares(${RATES}, batch: 2) with gossipSgd(0.1) on line(3, bandwidth: 1 GB/s) for 3 steps`,
