@@ -20,8 +20,9 @@ type Styler = (joined: Joined) => Pick<ChartSeries, 'look' | 'runLook'>;
 const EACH_RUN = 'each run';
 
 export function joinSeries(models: readonly SeriesChartModel[], runs: readonly ComparedRun[]): readonly ChartSeries[] {
-  // An arrival and a look depend on the other series of their chart.
-  const contentOf = (one: ChartSeries): string => JSON.stringify({ ...one, arrival: undefined, look: undefined });
+  // An arrival and a look depend on the other series of their chart, and earlier versions stored no points.
+  const contentOf = (one: ChartSeries): string =>
+    JSON.stringify({ ...one, arrival: undefined, look: undefined, point: undefined, sources: undefined });
   const contents = models.map((model) => new Set(model.series.map(contentOf)));
   const all = models.flatMap((model, run) =>
     model.series.flatMap((series): readonly Joined[] => {

@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import type { PointFileFormat } from '../../runtime/api/point-details.ts';
 import type { Cell } from '../../runtime/api/report.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
+import { pointsToExplain } from '../../runtime/report/explanation/points-to-explain.ts';
 import type { Results } from '../runs/results.ts';
 import type { AskOfPoint, PlaceOfPoint } from './ask-of-point.ts';
 import { dataFileName } from './file-name.ts';
@@ -38,7 +39,7 @@ export async function savePoint(
   return write(answer.bytes, target ?? (await askForFile(results, name, { [item.label]: [item.extension] })));
 }
 
-/** The axis values of the only row, or of one that the user selects. */
+/** The axis values of the only row, or of one that the user selects. The points of the answer come first. */
 export async function choosePoint(results: Results): Promise<PlaceOfPoint | undefined> {
   const { report } = results.view();
   if (!report || report.rows.length === 0) return say(`${results.experiment} has no points yet.`);
@@ -48,8 +49,10 @@ export async function choosePoint(results: Results): Promise<PlaceOfPoint | unde
   if (rows.length === 1) return axesOfRow(rows[0]);
   const shown = (value: Cell, unit: string): string =>
     typeof value === 'number' ? formatQuantity(value, unit) : String(value);
-  const items = rows.map((row) => ({
+  const named = pointsToExplain(report);
+  const items = [...new Set([...named, ...rows])].map((row) => ({
     label: axes.map(({ name, unit }) => `${name} = ${shown(row[name], unit)}`).join(', '),
+    description: named.includes(row) ? 'in the answer' : undefined,
     row,
   }));
   const picked = await vscode.window.showQuickPick(items, { placeHolder: 'Which point?', ignoreFocusOut: true });

@@ -10,6 +10,7 @@ import { type HeatmapLayout, heatmapLayout } from '../../../runtime/charts/drawi
 import { barLabelsOf, colourBar, heatmapShapes } from '../../../runtime/charts/drawing/heatmap-shapes.ts';
 import type { Shape } from '../../../runtime/charts/drawing/shape.ts';
 import { element } from '../element.ts';
+import { markOfCell } from '../table/row-of-point.ts';
 import { readTheme } from '../theme.ts';
 import { paintCanvas, textSizeOf } from './paint-canvas.ts';
 import { paintShapes } from './paint-shapes.ts';
@@ -72,11 +73,7 @@ export function createHeatmapPlot({ onZoom, onPick, isFacet }: PlotListener): Pl
   }
 
   function pick(place: CellPlace | undefined): void {
-    if (!place || !model) return;
-    const { x, y, value, cells } = model;
-    const cell = cells[place.row][place.column];
-    const at = { [x.label]: x.values[place.column], [y.label]: y.values[place.row] };
-    onPick?.({ label: '', at: { ...(cell !== null && { [value.label]: cell }), ...at } });
+    if (place && model) onPick?.(markOfCell(model, place.row, place.column));
   }
 
   followPointer(plot, {

@@ -1,6 +1,13 @@
-/** Finds the row of a mark in a chart, by its position and its label. */
+/** Finds the row of a mark in a chart, by its point. Without one, its position and its label decide. */
 
-import type { ExperimentReport, ReportColumn, SeriesChartModel } from '../../../runtime/api/report.ts';
+import type {
+  ExperimentReport,
+  HeatmapModel,
+  MarkSource,
+  PointValues,
+  ReportColumn,
+  SeriesChartModel,
+} from '../../../runtime/api/report.ts';
 import { chosenTexts } from '../../../runtime/charts/drawing/series-looks.ts';
 import { partsOf } from '../../../runtime/charts/drawing/short-labels.ts';
 import { cellText } from '../../../runtime/charts/tables/seed-means.ts';
@@ -15,26 +22,49 @@ export interface Mark {
   readonly label: string;
   /** Its coordinates, by the labels of the chart's axes. */
   readonly at: Readonly<Record<string, number | string>>;
+  /** The values of its axes, as far as the chart has them. */
+  readonly point?: PointValues;
 }
 
 /** `series` is an index. */
 export function markOfPoint(model: SeriesChartModel, series: number, point: DrawnPoint): Mark {
   const { x, y, contours } = model;
   const label = [model.series[series]?.name ?? '', ...chosenTexts(model.series[series] ?? {})].join(', ');
+  const { axes, point: ofSeries, sources } = model.series[series] ?? {};
+  const values = ofSeries ?? pointAt(sources, point.exactX, point.exactY) ?? axes;
   // The whole line of a history belongs to one point.
-  if (isHistory(model) || model.draw === 'curves') return { label, at: {} };
+  if (isHistory(model) || model.draw === 'curves') return { label, at: {}, point: values };
   const height = contours && point.exactHeight !== undefined && { [contours.value.label]: point.exactHeight };
-  return { label, at: { ...height, [y.label]: point.exactY, [x.label]: point.exactX } };
+  return { label, at: { ...height, [y.label]: point.exactY, [x.label]: point.exactX }, point: values };
 }
+
+/** `row` and `column` are indices. */
+export function markOfCell({ x, y, value, cells, sources }: HeatmapModel, row: number, column: number): Mark {
+  const cell = cells[row][column];
+  return {
+    label: '',
+    at: { ...(cell !== null && { [value.label]: cell }), [x.label]: x.values[column], [y.label]: y.values[row] },
+    point: pointAt(sources, x.values[column], y.values[row]),
+  };
+}
+
+const pointAt = (
+  sources: readonly MarkSource[] | undefined,
+  x: MarkSource['x'],
+  y: MarkSource['y'],
+): PointValues | undefined => sources?.find((source) => source.x === x && source.y === y)?.point;
 
 /** Of the rows with the axis values of the mark, the one whose metrics are closest; `undefined` if there is none. */
 export function rowOfMark(
   { axes, rows: finished, unfinished = [] }: Pick<ExperimentReport, 'axes' | 'rows' | 'unfinished'>,
-  { label, at }: Mark,
+  { label, at, point = {} }: Mark,
 ): Row | undefined {
   const rows: readonly Row[] = [...finished, ...unfinished.map((run) => run.axes)];
-  const onAxes = axes.filter(({ name }) => Object.hasOwn(at, name));
-  const placed = rows.filter((row) => onAxes.every(({ name }) => String(row[name]) === String(at[name])));
+  // A comparison of stored runs need not have all axes of each run.
+  const known = axes.filter(({ name }) => Object.hasOwn(point, name));
+  const ofPoint = rows.filter((row) => known.every(({ name }) => row[name] === point[name]));
+  const onAxes = axes.filter((axis) => Object.hasOwn(at, axis.name) && !known.includes(axis));
+  const placed = ofPoint.filter((row) => onAxes.every(({ name }) => String(row[name]) === String(at[name])));
   const named = partsOf(label).reduce<readonly Row[]>((left, part) => rowsNamed(left, axes, part), placed);
   const distance = (row: Row): number =>
     Object.entries(at).reduce((sum, [name, value]) => {

@@ -56,7 +56,14 @@ export function heatmapsOf(model: HeatmapModel): readonly (HeatmapModel & Colour
   if (!facets) return [model];
   const { range } = colourScale(model);
   const value = { ...model.value, ...(range && { limits: { min: range[0], max: range[1] } }) };
-  return facets.plots.map(({ title, cells }) => ({ ...shared, title, value, cells, cellsOfGrid: allCells(model) }));
+  return facets.plots.map(({ title, cells, value: plot }) => ({
+    ...shared,
+    title,
+    value,
+    cells,
+    cellsOfGrid: allCells(model),
+    ...(model.sources && { sources: model.sources.filter(({ facet }) => facet === plot) }),
+  }));
 }
 
 /** A plot with the legend of the whole grid. Chosen settings that differ are listed in the order of the plots. */

@@ -59,11 +59,14 @@ export function sampledOver(
   return read.has(STEP) || ((trace || drawsCurves) && growing.some((name) => placed.has(name))) ? 'steps' : 'points';
 }
 
-export function isOverSteps(chart: Chart, experiment: Experiment): boolean {
+export const isOverSteps = (chart: Chart, experiment: Experiment): boolean =>
+  sampledOverOf(chart, experiment) === 'steps';
+
+export function sampledOverOf(chart: Chart, experiment: Experiment): SampledOver {
   const figures = Object.entries(chart.args).flatMap(([name, arg]) =>
     arg.is === 'figure' || name === 'y' ? figuresIn(arg).map((figure, i) => [i === 0 ? name : name + i, figure]) : [],
   );
-  return sampledOver(Object.fromEntries(figures), experiment, chart) === 'steps';
+  return sampledOver(Object.fromEntries(figures), experiment, chart);
 }
 
 /** Whether a chart can draw curves, which all runs then have to keep. */
