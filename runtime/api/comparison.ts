@@ -48,6 +48,8 @@ export interface Lead {
   readonly interval?: number;
   /** The lead is `better` by the test of logarithms, although the interval includes 0. */
   readonly isByLogarithms?: true;
+  /** Every seed gives the same ratio, so the rule of 1 % has decided instead of the test. */
+  readonly hasFixedRatio?: true;
   /** The lead is `unclear`, because it depends on where runs arrived between two tests of their target. */
   readonly isWithinResolution?: true;
 }
@@ -57,6 +59,8 @@ export interface RankedCandidate {
   readonly axes: Readonly<Record<string, AxisValue>>;
   /** The values that tuning has chosen for the other axes. Absent in reports up to version 0.9.0. */
   readonly tuned?: Readonly<Record<string, AxisValue>>;
+  /** The values of all axes but the seed, as in the rows of its runs. Absent up to version 0.10.0. */
+  readonly point?: Readonly<Record<string, AxisValue>>;
   /** The mean over the seeds. A miss enters with its cost, as a lower bound. */
   readonly value: number | null;
   /** For an arrival at a step that was not stored or tested: a sample or test before it. `value` is then an upper bound. */

@@ -1,4 +1,5 @@
 /** Sentences about results, as data. Code reads their code, role and values, and only displays their text. */
+import type { Statement } from './statement.ts';
 
 /** An `answer` states a result, a `warning` must stay visible, and a `description` can be folded. */
 export const NOTE_ROLES = ['answer', 'warning', 'description'] as const;
@@ -11,6 +12,8 @@ export interface Note {
   readonly text: string;
   /** Numbers are finite, and in base units. Of notes with one code and a `severity`, a report keeps the most severe. */
   readonly data?: Readonly<Record<string, string | number | boolean>>;
+  /** What a sentence of a comparison asserts, in the order of its text. Absent up to version 0.10.0. */
+  readonly statements?: readonly Statement[];
 }
 
 /** Plain text is a warning that no code inspects. */

@@ -1,27 +1,18 @@
 /** The stored form of the comparison of a report. Fields are in the order in which they are written. */
+
 import * as v from 'valibot';
-import {
-  AXIS_ROLES,
-  CAVEATS,
-  CRITERION_FORMS,
-  EFFECT_DIRECTIONS,
-  SHORTFALLS,
-  TREND_SHAPES,
-  VERDICTS,
-} from '../../api/comparison.ts';
-import { DIRECTIONS } from '../../api/run.ts';
-import { columnSchema } from './chart-schema.ts';
+import { AXIS_ROLES, CAVEATS, EFFECT_DIRECTIONS, SHORTFALLS, TREND_SHAPES, VERDICTS } from '../../api/comparison.ts';
+import { axisValuesSchema, criterionSchema, quantitySchema } from './criterion-schema.ts';
 import { valuesByName } from './values-by-name.ts';
 
 const optionalNumber = v.exactOptional(v.number());
 const flag = v.exactOptional(v.literal(true));
-const axisValues = valuesByName(v.union([v.number(), v.string(), v.boolean()]));
-const quantity = v.object({ label: v.string(), unit: v.string(), shownAs: columnSchema.entries.shownAs });
 
 const candidate = v.object({
   name: v.string(),
-  axes: axisValues,
-  tuned: v.exactOptional(axisValues),
+  axes: axisValuesSchema,
+  tuned: v.exactOptional(axisValuesSchema),
+  point: v.exactOptional(axisValuesSchema),
   value: v.nullable(v.number()),
   earliest: optionalNumber,
   shortfall: v.exactOptional(v.picklist(SHORTFALLS)),
@@ -31,13 +22,14 @@ const candidate = v.object({
       difference: optionalNumber,
       interval: optionalNumber,
       isByLogarithms: flag,
+      hasFixedRatio: flag,
       isWithinResolution: flag,
     }),
   ),
 });
 
 const condition = v.object({
-  at: axisValues,
+  at: axisValuesSchema,
   level: optionalNumber,
   winner: v.exactOptional(v.string()),
   nLeaders: v.number(),
@@ -46,10 +38,7 @@ const condition = v.object({
 });
 
 const criterion = v.object({
-  form: v.picklist(CRITERION_FORMS),
-  quantity,
-  better: v.picklist(DIRECTIONS),
-  levelOf: v.exactOptional(quantity),
+  ...criterionSchema.entries,
   caveat: v.exactOptional(v.picklist(CAVEATS)),
   nConditions: v.number(),
   conditions: v.array(condition),
@@ -59,7 +48,7 @@ const trendPoint = v.object({ x: v.number(), value: v.number() });
 
 const trend = v.object({
   axis: v.string(),
-  quantity,
+  quantity: quantitySchema,
   shape: v.picklist(TREND_SHAPES),
   first: trendPoint,
   last: trendPoint,

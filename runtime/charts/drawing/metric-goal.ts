@@ -14,3 +14,8 @@ export function goalOf({ label, unit, better }: Pick<ChartModelAxis, 'label' | '
   if (unit === 's' || LOW.test(name)) return 'low';
   return unit === 'B/s' || HIGH.test(name) ? 'high' : undefined;
 }
+
+const COSTS = /^(steps|stepsTo\(.*\)|epochs|bytes\w+|gradientNorm( \^ 2)?)$/;
+
+/** A table also knows the names of some costs. */
+export const goalOfTable: typeof goalOf = (value) => goalOf(value) ?? (COSTS.test(value.label) ? 'low' : undefined);

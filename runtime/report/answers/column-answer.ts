@@ -5,7 +5,7 @@ import { answerNote } from '../../base/notes/note.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { groupLabel } from '../../charts/drawing/drawn-axes.ts';
 import { separates } from '../comparison/compare.ts';
-import { compareBy, figureIn } from '../comparison/of-chart.ts';
+import { compareBy } from '../comparison/compare-by.ts';
 import { withCaveat } from '../comparison/sentences/phrases.ts';
 import { directionWord } from '../comparison/sentences/trend.ts';
 import { quantityOf, type Study } from '../comparison/study.ts';
@@ -13,6 +13,7 @@ import { numericAxis } from '../comparison/trends/numeric-axes.ts';
 import { endOf, type SweepPoint } from '../comparison/trends/sweep.ts';
 import { monotonicTrend, type Trend } from '../comparison/trends/trend.ts';
 import { isNumeric } from '../looks/point-names.ts';
+import { figureIn } from '../question/chart-objective.ts';
 import type { DescribedChart } from './chart-answer.ts';
 import { rounded } from './words.ts';
 

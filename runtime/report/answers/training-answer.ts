@@ -3,6 +3,8 @@
 import type { Note } from '../../api/note.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { Answer } from '../../api/report.ts';
+import type { Direction } from '../../api/run.ts';
+import type { Statement } from '../../api/statement.ts';
 import { composeAnswer, continued } from '../../base/notes/answer.ts';
 import { answerNote, warningNote } from '../../base/notes/note.ts';
 import { extent } from '../../base/numbers/extent.ts';
@@ -10,12 +12,16 @@ import { sampleMean } from '../../base/numbers/sample-mean.ts';
 import { withCommas } from '../../base/units/format.ts';
 import { hasChartOverSteps } from '../charts/chart-samples.ts';
 import { type Comparison, TEST_ACCURACY } from '../comparison/compare.ts';
+import type { Clause, Words } from '../comparison/sentences/clause.ts';
+import { noteOfClause, onlyContest, say, statedValues, stating } from '../comparison/sentences/clause.ts';
 import { describeComparison, describeStandings, subjectOf } from '../comparison/sentences/describe.ts';
 import { shortfallClauses, when } from '../comparison/sentences/one-ranking.ts';
-import { goalText, valueTexts, withCaveat } from '../comparison/sentences/phrases.ts';
+import { goalText, withCaveat } from '../comparison/sentences/phrases.ts';
 import { areEqual } from '../comparison/verdict.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
-import { drawnTarget, hasCondition, limitsOf, type Target, targetOf } from '../question/training-target.ts';
+import { limitsOf } from '../question/criterion.ts';
+import type { Inquiry, Target } from '../question/question.ts';
+import { followedTarget } from '../question/question.ts';
 import { type FinishedPoint, meanOf, type RankedPoint, ranked } from '../results/finished-points.ts';
 import type { Results } from '../results/results.ts';
 import { valueAtProgress } from '../statistics/curves.ts';
@@ -33,34 +39,31 @@ interface Training {
   readonly target: Target;
 }
 
-export function trainingAnswer(
-  experiment: Experiment,
-  results: Results,
-  points: readonly FinishedPoint[],
-  finding: Finding,
-): Answer | undefined {
-  const shown = (target: Target): Target => ({ ...target, unit: shownAsOf(target.metric, experiment) ?? target.unit });
-  const training = { experiment, results, points, target: shown(targetOf(experiment)) };
-  const risen = risenLoss({ ...training, drawn: drawnTarget(experiment) });
+export function trainingAnswer({ study, question, points }: Inquiry, finding: Finding): Answer | undefined {
+  const { experiment, results } = study;
+  const followed = followedTarget(question, experiment);
+  const target = { ...followed, unit: shownAsOf(followed.metric, experiment) ?? followed.unit };
+  const training = { experiment, results, points, target };
+  const risen = risenLoss(training);
   const problems = [divergence(training), risen].filter((note) => note !== undefined);
   const isWarning = problems.length > 0;
-  if (hasCondition(experiment) && finding.comparison) {
+  if (question?.criterion.form === 'target' && finding.comparison) {
     const nArrived = results.finished.filter((run) => run && results.outcomeOf(run) === 'reached').length;
     const warnings = problems.map((note): Note => ({ ...note, role: 'warning' }));
     return composeAnswer([...arrivals(training, finding.comparison, nArrived), ...warnings], {
       isWarning: isWarning || nArrived < results.nFinished,
     });
   }
-  const drawn = { ...training, target: shown(drawnTarget(experiment) ?? training.target) };
   if (finding.statement) return composeAnswer([...problems, finding.statement], { isWarning });
-  const estimates = finding.comparison ? [] : samplerSentences(drawn.target.metric, results, points);
+  const estimates = finding.comparison ? [] : samplerSentences(target.metric, results, points);
   if (estimates.length > 0) return composeAnswer([...problems, ...estimates], { isWarning });
   const fit = experiment.charts.length === 0 && divergenceSentence(results, points);
-  if (results.grid.nPoints > 1) return composeAnswer([...problems, ...lastValues(drawn, finding), fit], { isWarning });
+  if (results.grid.nPoints > 1)
+    return composeAnswer([...problems, ...lastValues(training, finding), fit], { isWarning });
   const caveat = finding.comparison?.main.caveat;
-  const single = singleRun(drawn);
+  const single = singleRun(training);
   if (!risen || !single) return composeAnswer([...problems, single && withCaveat(single, caveat), fit], { isWarning });
-  return composeAnswer([divergence(training), withCaveat(risen, caveat), besideRise(risen, single, drawn.target)], {
+  return composeAnswer([divergence(training), withCaveat(risen, caveat), besideRise(risen, single, target)], {
     isWarning,
   });
 }
@@ -103,24 +106,25 @@ function arrivals(training: Training, comparison: Comparison, nArrived: number):
   const goal = goalText(main.criterion, limits.length === 1 ? limits[0] : undefined);
   const count = `${nArrived} of ${counted(results.nFinished, 'run')} reached ${goal}`;
   const code = 'training/arrivals';
+  const counts = { nReached: nArrived, nRuns: results.nFinished };
   const [verdict, ...others] = describeComparison(comparison);
   if (verdict) {
     const text =
       nArrived < results.nFinished ? `${count}: ${continued(verdict.text).replaceAll(goal, 'it')}` : verdict.text;
-    return [{ ...verdict, code, text }, ...others];
+    return [{ ...verdict, code, text, data: { ...verdict.data, ...counts } }, ...others];
   }
-  const note = (text: string): readonly Note[] => [
-    withCaveat(answerNote(code, text, limits.length === 1 ? { levelOf: target.metric } : undefined), main.caveat),
-  ];
-  const [ranking] = main.rankings;
-  if (nArrived === 0) return note(`${count}${nearest(training)}.`);
+  const data = { ...(limits.length === 1 && { levelOf: target.metric, level: limits[0] }), ...counts };
+  const note = (sentence: Clause): readonly Note[] => [withCaveat(noteOfClause(code, sentence, data), main.caveat)];
+  const contest = onlyContest(main);
+  const { entries, nLeaders } = contest.ranking;
+  if (nArrived === 0) return note(say`${count}${nearest(training)}.`);
   if (results.grid.nPoints > 1)
-    return note(`${count}${main.rankings.length === 1 ? shortfallClauses(ranking, main) : ''}.`);
-  if (ranking.nLeaders === 0) return note(`${count}.`);
-  const after = when(ranking.entries, valueTexts(ranking.entries, main.criterion)[0]);
-  const head = results.nFinished === 1 ? `The run reached ${goal} ${after}` : `${count}, ${after} on average`;
+    return note(say`${count}${main.rankings.length === 1 ? shortfallClauses(contest) : ''}.`);
+  if (nLeaders === 0) return note(say`${count}.`);
+  const after = when(entries, statedValues(contest, entries)[0]);
+  const head = results.nFinished === 1 ? say`The run reached ${goal} ${after}` : say`${count}, ${after} on average`;
   const change = changeOf(training);
-  return note(`${head}${change ? `; the ${target.metric} ${change}` : ''}.`);
+  return note(say`${head}${change ? `; the ${target.metric} ${change}` : ''}.`);
 }
 
 /** The points that have a value of the metric in tables, best first. */
@@ -137,14 +141,25 @@ function rankedBy(
   return ranked(points, valueAt, goal);
 }
 
-function nearest({ points, target, results }: Training): string {
+function nearest({ points, target, results }: Training): Words {
   const [best] = target.limit ? rankedBy(target.metric, target.best, { points, results }) : [];
   if (!best) return '';
   const value = rounded(best.value, target.unit);
   const ofMean = best.runs.some((run) => run.isMetOnlyByMean) ? ', for a mean that no worker has' : '';
   const after = `after ${counted(Math.round(meanOf(best, 'steps') ?? 0), 'step')}${ofMean}`;
   if (results.grid.nPoints === 1) return `; it ${changeOf({ points, target }) ?? `is ${value}`} ${after}`;
-  return `; the nearest has ${value}${best.runs.length > 1 ? ' on average' : ''} ${after}, with ${quoted(namesOfPoints([best], results)[0])}`;
+  const text = `; the nearest has ${value}${best.runs.length > 1 ? ' on average' : ''} ${after}, with ${quoted(namesOfPoints([best], results)[0])}`;
+  const about = (label: string, unit: string, better: Direction): Pick<Statement, 'criterion' | 'points'> => ({
+    criterion: { form: 'final', quantity: { label, unit }, better },
+    points: [best.runs[0].axes],
+  });
+  const ofTarget = about(target.metric, target.unit, `${target.best ?? 'low'}er`);
+  return stating(
+    text,
+    { kind: 'best', ...ofTarget },
+    { kind: 'value', ...ofTarget, value: best.value },
+    { kind: 'value', ...about('steps', '', 'lower'), value: meanOf(best, 'steps') ?? 0 },
+  );
 }
 
 /** `falls from 2.3 to 0.4`, for the only point. `undefined` if its first value was not stored. */

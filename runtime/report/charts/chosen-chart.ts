@@ -15,6 +15,7 @@ import { chartLineOf, isHistory, keepsRuns } from '../default-charts/chart-line.
 import { withComparableSeries } from '../default-charts/coupled-axes.ts';
 import { historyChart } from '../default-charts/training-chart.ts';
 import { withLooks } from '../looks/with-looks.ts';
+import { questionOf } from '../question/question.ts';
 import { finishedPoints } from '../results/finished-points.ts';
 import { shownIn } from '../search/create-search-report.ts';
 import { trialsChart } from '../search/trials-chart.ts';
@@ -77,9 +78,9 @@ function withoutLine(model: SeriesChartModel, choice: ChartChoice, view: View): 
   if (curves) return scaled(curves);
   const shown = tuning?.best ?? view;
   const results = resultsOfView(shown);
-  return scaled(
-    historyChart(figureOf(y, experiment), x !== 'step', shown.experiment, results, finishedPoints(results)),
-  );
+  const study = createStudy(shown.experiment, results, experiment);
+  const inquiry = { study, question: questionOf(study), points: finishedPoints(results) };
+  return scaled(historyChart(figureOf(y, experiment), x !== 'step', inquiry));
 }
 
 /** The same points in another form or on other scales. */

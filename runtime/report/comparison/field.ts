@@ -1,8 +1,11 @@
 /** The field of a comparison: the points that meet under each condition, and their names. */
 
 import type { Quantity } from '../../api/comparison.ts';
+import type { Expr } from '../../api/expr.ts';
+import type { AxisValue } from '../../api/run.ts';
 import { chosenTexts } from '../../charts/drawing/series-looks.ts';
 import { countCombinations } from '../charts/chart-groups.ts';
+import { drawnPoint } from '../curves/curve-samples.ts';
 import { createNames, isNumeric, shownAxes } from '../looks/point-names.ts';
 import { axisValueAt, type Results } from '../results/results.ts';
 import type { Rivals } from './rivals.ts';
@@ -15,6 +18,8 @@ export interface Field extends Rivals {
   readonly noun: string;
   /** A candidate has the same name under all conditions. */
   nameOf(point: number): string;
+  /** The axis values of the runs that a point shows, with the settings that were tuned or selected. */
+  valuesOf(point: number): PointValues;
   /** For a single group of tuned points: `lr = 0.1`. */
   settingsOf?(point: number): string;
   /** For a single group whose points differ only in numbers. */
@@ -31,8 +36,8 @@ export interface Layout {
   sectionOf(point: number): string;
 }
 
-/** `x` is the axis of a chart. */
-export function createField(results: Results, rivals: Rivals, x?: string): Field {
+/** `x` is the axis of a chart. `quantity` can select other runs than a point's own, as `loss[lr: 0.3]` does. */
+export function createField(results: Results, rivals: Rivals, quantity: Expr, x?: string): Field {
   const { grid } = results;
   const { candidates, conditions } = rivals;
   const hasRivals = candidates.length > 0;
@@ -51,6 +56,7 @@ export function createField(results: Results, rivals: Rivals, x?: string): Field
     groups: [...groups.values()],
     noun: groups.size > 1 ? 'candidates' : 'points',
     nameOf: createNames(results, hasRivals ? candidates : conditions),
+    valuesOf: createShownPoint(quantity, results),
     ...(groups.size > 1
       ? { layout: layoutOf(results, conditions, x) }
       : {

@@ -12,6 +12,8 @@ export interface Entry {
 export interface Ranking {
   /** The leaders, then the others with a value, then those with a shortfall; each part best first. */
   readonly entries: readonly Entry[];
+  /** The same in the order of their means. A noisy leader can have a worse mean than a steady candidate that is beaten. */
+  readonly byMean: readonly Entry[];
   /** 0 if every candidate has a shortfall. */
   readonly nLeaders: number;
   /** Whether the leaders may differ, unlike tied ones. */
@@ -43,7 +45,7 @@ export function rank(given: readonly Entry[], better: Direction, compare = compa
       bySeeds(a, b),
   );
   const [first] = sorted;
-  if (!first || first.score.shortfall) return { entries: sorted, nLeaders: 0, isUnclear: false };
+  if (!first || first.score.shortfall) return { entries: sorted, byMean: sorted, nLeaders: 0, isUnclear: false };
   const leaders = [first];
   const beaten: Entry[] = [];
   let isUnclear = false;
@@ -57,6 +59,7 @@ export function rank(given: readonly Entry[], better: Direction, compare = compa
   const isInOrder = leaders.at(-1) === sorted[leaders.length - 1];
   return {
     entries: isInOrder ? sorted : leaders.concat(beaten),
+    byMean: sorted,
     nLeaders: leaders.length,
     isUnclear,
     isWithinResolution,
@@ -77,6 +80,11 @@ function bySeeds(a: Score, b: Score): number {
 
 export const leadersOf = ({ entries, nLeaders }: Ranking): readonly Entry[] => entries.slice(0, nLeaders);
 
+/** The leaders with a value whose means are better than the mean of each beaten candidate. */
+export function bestByMean(ranking: Ranking): readonly Entry[] {
+  return leadersOf(ranking).filter((entry, i) => entry === ranking.byMean[i] && isComplete(entry));
+}
+
 /** A candidate wins nothing where it is alone. */
 export const winnerOf = ({ entries, nLeaders }: Ranking): Entry | undefined =>
   nLeaders === 1 && entries.length > 1 ? entries[0] : undefined;
@@ -87,9 +95,9 @@ export const isComplete = ({ score }: Entry): boolean => !score.shortfall;
 export const hasCheaperMiss = ({ entries, nLeaders }: Ranking): boolean =>
   nLeaders > 0 && entries.some(({ score }) => score.shortfall === 'missed' && mayStillLead(score, entries[0].score));
 
-/** The beaten candidate with the worst value, followed by those whose bounds leave open whether they are worse. */
-export function lastOf({ entries, nLeaders }: Ranking, compare: Compare): readonly Entry[] {
-  const last = entries.findLast((entry, i) => i >= nLeaders && isComplete(entry));
+/** The candidate with the worst mean, followed by those whose bounds leave open whether they are worse. Empty if none is beaten. */
+export function lastOf({ entries, byMean, nLeaders }: Ranking, compare: Compare): readonly Entry[] {
+  const last = entries.slice(nLeaders, nLeaders + 1).some(isComplete) ? byMean.findLast(isComplete) : undefined;
   const earliest = last && earliestOf(last.score);
   if (!last || earliest === undefined) return last ? [last] : [];
   const overlaps = (entry: Entry): boolean =>

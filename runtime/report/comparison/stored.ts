@@ -23,7 +23,7 @@ const MAX_CANDIDATES = 16;
 const MAX_CONDITIONS = 32;
 
 export function storedComparison({ main, others }: Comparison, study: Study, trend = trendOf(main)): ReportComparison {
-  const effects = effectsOf(main);
+  const effects = effectsOf(main)?.map(({ sweeps: _, ...effect }) => effect);
   return {
     roles: Object.fromEntries(study.lines.flatMap(({ role, axes }) => axes.map(({ name }) => [name, role]))),
     candidates: main.field.candidates,
@@ -66,13 +66,12 @@ function storedStandings(
     const { value, shortfall } = entry.score;
     const earliest = earliestOf(entry.score);
     const chosen = results.chosenAt?.(entry.point);
-    const run = results.finished
-      .slice(entry.point * results.nRepeats, (entry.point + 1) * results.nRepeats)
-      .find(Boolean);
+    const point = field.valuesOf(entry.point);
     return {
       name: field.nameOf(entry.point),
       axes: valuesAt(entry.point, hasRivals ? field.candidates : field.conditions),
-      ...(chosen && run && { tuned: Object.fromEntries(Object.keys(chosen).map((axis) => [axis, run.axes[axis]])) }),
+      ...(chosen && { tuned: Object.fromEntries(Object.keys(chosen).map((axis) => [axis, point[axis]])) }),
+      point,
       value: Number.isFinite(value) ? value : null,
       ...(earliest !== undefined && { earliest }),
       ...(shortfall && { shortfall }),

@@ -9,11 +9,13 @@ import type { Standings } from '../comparison/compare.ts';
 import { type Entry, isComplete } from '../comparison/ranking.ts';
 import { commonLevel, criterionText } from '../comparison/sentences/phrases.ts';
 import type { Study } from '../comparison/study.ts';
+import { metricFigure } from '../comparison/study.ts';
 import { numericAxis } from '../comparison/trends/numeric-axes.ts';
 import { earliestOf } from '../comparison/verdict.ts';
 import { couplingOf } from './coupled-axes.ts';
 import { MOST_LINES } from './draws-courses.ts';
-import { chartOverAxes, isScale, mainAxis } from './over-axes.ts';
+import { isScale, mainAxis } from './main-axis.ts';
+import { scoredOverAxes } from './over-axes.ts';
 
 /** At most one chart. It follows `earlier`, so that those keep their numbers. */
 export function criterionCharts(standings: Standings, earlier: readonly ChartModel[], study: Study): ChartModel[] {
@@ -33,7 +35,7 @@ export function criterionCharts(standings: Standings, earlier: readonly ChartMod
   // Curves show arrivals better than the totals of their runs do.
   if (arrivals.length > 0 || (form === 'arrival' && overAxes.length === 0)) return arrivals;
   const isDrawn = overAxes.some((chart) => (chart.kind === 'heatmap' ? chart.value : chart.y).label === quantity.label);
-  const charts = isDrawn ? [] : chartOverAxes({ name: quantity.label, unit: quantity.unit }, experiment, results);
+  const charts = isDrawn ? [] : scoredOverAxes(experiment.goal ?? metricFigure(quantity.label, experiment), study);
   return charts.map((chart) => ({ ...chart, criterion: form === 'arrival' ? 'total' : form }));
 }
 

@@ -1,20 +1,22 @@
 /** The default chart of a training: its loss over time or steps, with the target of `until` as a line. */
 
 import type { Expr } from '../../api/expr.ts';
-import type { Experiment, Figure } from '../../api/plan.ts';
+import type { Figure } from '../../api/plan.ts';
 import type { ChartModel, ChartSeries, SeriesChartModel } from '../../api/report.ts';
 import { namesIn } from '../../base/expr/walk.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { type Scale, scaleFor } from '../../charts/build/series.ts';
 import { axesAt } from '../charts/chart-groups.ts';
 import { incompleteRuns } from '../charts/incomplete-runs.ts';
-import { hasCondition, isTimed, limitsOf, targetOf } from '../question/training-target.ts';
+import { isTimed, limitsOf } from '../question/criterion.ts';
+import type { Inquiry } from '../question/question.ts';
+import { followedTarget } from '../question/question.ts';
 import { type FinishedPoint, meanOf } from '../results/finished-points.ts';
 import type { Results } from '../results/results.ts';
 import { createEstimator } from '../statistics/estimates.ts';
 import { curveChart } from './curve-chart.ts';
 import { drawsCourses } from './draws-courses.ts';
-import { chartOverAxes, value } from './over-axes.ts';
+import { chartOverAxes, scoredOverAxes, value } from './over-axes.ts';
 
 /** The x axis ends at this multiple of the last arrival. */
 const BEYOND_ARRIVAL = 1.5;
@@ -24,19 +26,19 @@ export const BEYOND_START = 3;
 type Line = readonly { readonly x: number; readonly y: number }[];
 
 /** Larger sweeps, and results without a history, get their last values over the axes. */
-export function trainingCharts(
-  experiment: Experiment,
-  results: Results,
-  points: readonly FinishedPoint[],
-): readonly ChartModel[] {
-  const { metric, unit } = targetOf(experiment);
-  const timed = isTimed(points);
-  const hasHistory = hasCurves(points, metric);
-  if (drawsCourses(experiment, results.grid.nPoints) && hasHistory) {
-    const y = { expr: { op: 'name', name: metric }, label: metric, unit } as const;
-    return [historyChart(y, timed, experiment, results, points)];
-  }
-  const isRace = timed && hasCondition(experiment) && points.some(({ runs }) => runs[0].metrics.wallClock !== null);
+export function trainingCharts(inquiry: Inquiry): readonly ChartModel[] {
+  const { study, question, points } = inquiry;
+  const { experiment, results } = study;
+  const { metric, unit } = followedTarget(question, experiment);
+  const timed = isTimed(study);
+  // Curves show the final value of their metric, and the time or the steps until it has a level.
+  const shown = [metric, timed ? 'wallClock' : 'steps'];
+  const isOther = question && results.grid.nPoints > 1 && !shown.includes(question.scored.label);
+  if (isOther) return scoredOverAxes(question.scored, study);
+  if (drawsCourses(experiment, results.grid.nPoints) && hasCurves(points, metric))
+    return [historyChart({ expr: { op: 'name', name: metric }, label: metric, unit }, timed, inquiry)];
+  const isRace =
+    question?.scored.label === 'wallClock' && points.some(({ runs }) => runs[0].metrics.wallClock !== null);
   return chartOverAxes(isRace ? { name: 'wallClock', unit: 's' } : { name: metric, unit }, experiment, results);
 }
 
@@ -44,11 +46,9 @@ export function trainingCharts(
 export function historyChart(
   figure: Figure,
   timed: boolean,
-  experiment: Experiment,
-  results: Results,
-  points: readonly FinishedPoint[],
+  { study: { experiment, results }, question, points }: Inquiry,
 ): SeriesChartModel {
-  const target = targetOf(experiment);
+  const target = followedTarget(question, experiment);
   const { expr, label: metric, unit } = figure;
   const isTarget = metric === target.metric;
   const isFinal = ![...namesIn(expr)].some((name) => hasCurves(points, name));
@@ -59,7 +59,9 @@ export function historyChart(
     linear ? points.map(({ point }) => linear.series[point].points) : finalValues(expr, timed, results, points)
   ) as readonly Line[];
   const ends = lines.flatMap((line, i) =>
-    hasCondition(experiment) && results.outcomesAt(points[i].point).includes('reached') ? (line.at(-1)?.x ?? []) : [],
+    question?.criterion.form === 'target' && results.outcomesAt(points[i].point).includes('reached')
+      ? (line.at(-1)?.x ?? [])
+      : [],
   );
   const right = (!isFinal && BEYOND_ARRIVAL * Math.max(0, ...ends)) || Number.POSITIVE_INFINITY;
   const start = Math.max(...lines.map((line) => line[0]?.y ?? 0));

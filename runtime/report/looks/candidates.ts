@@ -7,9 +7,9 @@ import { variedAxes } from '../../base/expr/searched-axes.ts';
 import { MOST_COLOURS } from '../../charts/drawing/series-looks.ts';
 import { countCombinations } from '../charts/chart-groups.ts';
 import { distinctPoints } from '../comparison/field.ts';
-import { axesOfChart } from '../comparison/of-chart.ts';
 import { rivalsOf } from '../comparison/rivals.ts';
 import { createStudy, metricFigure } from '../comparison/study.ts';
+import { axesOfChart } from '../question/chart-objective.ts';
 import { axisValueAt, collectResults, type Results } from '../results/results.ts';
 import { createNames } from './point-names.ts';
 

@@ -1,7 +1,7 @@
 /** The metric by which the runs of a training are compared, and the value that `until` asks of it. */
 
 import type { Expr } from '../../api/expr.ts';
-import { isOperation, stopConditionOf } from '../../api/operations.ts';
+import { stopConditionOf } from '../../api/operations.ts';
 import { type Experiment, goalsOf } from '../../api/plan.ts';
 import { figuresIn } from '../../base/expr/chart-figures.ts';
 import { normalForm } from '../../base/expr/normal-form.ts';
@@ -10,11 +10,8 @@ import { isGame } from '../../bodies/methods/problems/players.ts';
 import { bodiesIn } from '../../bodies/watch/measures-in.ts';
 import { goalOf } from '../../charts/drawing/metric-goal.ts';
 import { PROGRESS_METRICS } from '../../charts/drawing/progress-metrics.ts';
-import type { FinishedPoint } from '../results/finished-points.ts';
-import type { Results } from '../results/results.ts';
 import { visibleMetrics } from '../results/visible-metrics.ts';
 import { OF_TRAINING, traitsOf } from '../statistics/traits.ts';
-import { cellOf } from '../table/rows.ts';
 import { isSampling, isUnranked } from './sampling.ts';
 
 export interface Target {
@@ -63,11 +60,12 @@ export function searchedTarget(experiment: Experiment): Target | undefined {
 }
 
 /** The metric that the first chart shows, if its `y` reads exactly one. */
-export function drawnTarget(experiment: Experiment): Target | undefined {
-  const figures = figuresIn(experiment.charts[0]?.args.y).slice(0, 1);
-  const [drawn, ...others] = visibleMetrics(experiment).filter(({ name }) =>
-    figures.some(({ expr }) => namesIn(expr).has(name)),
-  );
+export const drawnTarget = (experiment: Experiment): Target | undefined =>
+  targetIn(figuresIn(experiment.charts[0]?.args.y)[0]?.expr, experiment);
+
+/** The only metric that an expression reads, unless that is a cost. */
+export function targetIn(expr: Expr | undefined, experiment: Experiment): Target | undefined {
+  const [drawn, ...others] = visibleMetrics(experiment).filter(({ name }) => expr && namesIn(expr).has(name));
   if (!drawn || others.length > 0 || BUDGETS.includes(drawn.name)) return undefined;
   // A schedule is a setting, not a result.
   if (drawn.name === 'learningRate') return undefined;
@@ -92,14 +90,6 @@ function comparisonOf(condition: Expr): readonly { name: string; best: 'low' | '
   ];
 }
 
-/** The different values that `until` asks for at these points. */
-export function limitsOf({ limit }: Target, points: readonly FinishedPoint[], results: Results): readonly number[] {
-  if (!limit) return [];
-  const asked = namesIn(limit).size === 0 ? points.slice(0, 1) : points;
-  const values = asked.map(({ point }) => cellOf(limit, results.scopeAt(point)));
-  return [...new Set(values.filter((value) => typeof value === 'number'))];
-}
-
 /** Whether the runs end at a condition that they can miss, unlike a budget such as `wallClock >= 1 h`. */
 export function hasCondition(experiment: Experiment): boolean {
   const condition = stopConditionOf(experiment.run);
@@ -107,11 +97,3 @@ export function hasCondition(experiment: Experiment): boolean {
   const read = namesIn(condition);
   return visibleMetrics(experiment).some(({ name }) => read.has(name) && !BUDGETS.includes(name));
 }
-
-/** Whether simulated time passes in the runs. */
-export const isTimed = (points: readonly FinishedPoint[]): boolean =>
-  points.some(({ runs }) => (runs[0].metrics.elapsedTime ?? 0) > 0);
-
-/** Under a budget such as `for 50 s`, fewer steps or bytes are no gain. */
-export const isCostUnderBudget = (expr: Expr, { run }: Experiment, { quantities }: Results): boolean =>
-  isOperation('train', run) && run.stop.form === 'budget' && quantities.isCost(quantities.metricOf(expr) ?? '');

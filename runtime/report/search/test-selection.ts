@@ -12,7 +12,7 @@ import type { Results } from '../results/results.ts';
 import { resultExpressions } from '../table/asked-columns.ts';
 
 /** Also matches inside the name of an extreme over the steps. */
-const TEST_METRIC = /\b(?:test|ownTest)[A-Z]\w*/;
+export const TEST_METRIC = /\b(?:test|ownTest)[A-Z]\w*/;
 
 /** `goals` are the expressions by which settings were selected. */
 export function withTestSelectionNote(

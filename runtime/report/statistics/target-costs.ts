@@ -17,6 +17,8 @@ export interface TargetCosts {
   rangeOf(run: SummaryRecord, metric: string): CostRange | undefined;
   /** Equal for runs that arrive at the same step, wherever in their range that is. */
   keyOf(run: SummaryRecord): string;
+  /** Equal for runs that have to reach the same value. */
+  targetKeyOf(run: SummaryRecord): string;
 }
 
 /** `undefined` without `until`. */
@@ -40,6 +42,11 @@ export function createTargetCosts(
         budget: stop.budget && amount ? { axis: stop.budget.axis, amount } : undefined,
       });
     },
+    targetKeyOf: (run) =>
+      [...namesIn(stop.condition)]
+        .filter((name) => !Object.hasOwn(run.metrics, name))
+        .map((name) => numberAt({ op: 'name', name }, run))
+        .join(' '),
     keyOf(run) {
       // The condition can read axes, as in `loss <= target`.
       const read = [...namesIn(stop.condition)].map((name) => roundSample(numberAt({ op: 'name', name }, run)));

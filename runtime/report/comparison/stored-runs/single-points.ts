@@ -22,7 +22,12 @@ export function compareSinglePoints(runs: readonly StoredRun[], criterion: Crite
   });
   const isFinal = criterion.form === 'final';
   const total = isFinal ? totalCriterion(runs) : undefined;
-  const progress = total && { total: measureOf(total), mayDecide: true, curvesAt: (i: number) => runs[i].curves ?? [] };
+  // Steps on batches of different sizes are no common cost.
+  const hasUnequalSteps = total?.quantity.unit === '' && runs[0].changes.some(({ path }) => partAt(path) === 'batch');
+  const progress =
+    !total || hasUnequalSteps
+      ? undefined
+      : { total: measureOf(total), mayDecide: true, curvesAt: (i: number) => runs[i].curves ?? [] };
   const others = (isFinal ? otherLosses(criterion.quantity.label) : [])
     .flatMap((name) => criterionOfColumn(runs, name) ?? [])
     .map((column) => measureOf({ ...column, form: 'final' }));
@@ -44,6 +49,7 @@ function fieldOf(runs: readonly StoredRun[]): Field {
     groups: [[...runs.keys()]],
     noun: 'runs',
     nameOf: (i) => runs[i].name,
+    valuesOf: (i) => ({ run: runs[i].name }),
     numericAxes: isNumeric ? [{ name: positions[0].name, positionOf: (i) => positions[i].value }] : [],
   };
 }

@@ -19,7 +19,7 @@ import type { Shape } from './trend.ts';
 const FLATNESS = 3;
 
 /** Smaller relative differences hardly show in three digits. */
-const CONSTANT = 0.001;
+export const CONSTANT = 0.001;
 
 /** Beside constant values, a larger relative step is not flat. */
 const MIN_JUMP = 0.05;
@@ -49,9 +49,19 @@ export function flatEnds(sweep: Sweep, standings: Standings): Shape | undefined 
     return FLATNESS * logSlope(end[0], endOf(end)) <= logSlope(middle[0], endOf(middle));
   }
 
-  const flatUpTo = isFlat(head) ? endOf(head) : undefined;
+  const flatUpTo = isFlat(head) ? lastWithinNoise(sweep[0], middle, standings) : undefined;
   if (isFlat(tail)) return { shape: 'plateau', flatUpTo, flatFrom: endOf(tail) };
   return flatUpTo && { shape: 'onset', flatUpTo };
+}
+
+/** Noise that the seeds cannot tell from the start stays below this fraction of the larger value. */
+const MAX_NOISE = 0.5;
+
+/** `middle` begins at the last near point. A change has not begun while the seeds cannot tell it from the start. */
+function lastWithinNoise(start: SweepPoint, middle: Sweep, standings: Standings): SweepPoint {
+  const hasChanged = (point: SweepPoint): boolean =>
+    point === endOf(middle) || differClearly(start, point, standings) || !areNear(start.value, point.value, MAX_NOISE);
+  return middle[middle.slice(1).findIndex(hasChanged)];
 }
 
 /** If only the last of the near points differs from the others, the change has begun there. */

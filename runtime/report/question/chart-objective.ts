@@ -1,29 +1,40 @@
 /** What a `chart` line compares. Only its quantities and axes count: bands, scales and limits change no verdict. */
 
-import type { Chart, Figure } from '../../api/plan.ts';
-import type { ChartModel } from '../../api/report.ts';
+import type { Expr } from '../../api/expr.ts';
+import { isOperation } from '../../api/operations.ts';
+import type { Chart, Experiment, Figure } from '../../api/plan.ts';
 import type { Direction } from '../../api/run.ts';
 import { figuresIn } from '../../base/expr/chart-figures.ts';
 import { namesIn } from '../../base/expr/walk.ts';
-import { goalOf } from '../../charts/drawing/metric-goal.ts';
+import { goalOf, goalOfTable } from '../../charts/drawing/metric-goal.ts';
 import { PROGRESS_METRICS } from '../../charts/drawing/progress-metrics.ts';
+import { infoOf } from '../charts/chart-data.ts';
+import { noteOnBisection } from '../charts/chart-networks.ts';
 import { sampledOver } from '../charts/chart-samples.ts';
-import { isFromOutside } from '../charts/charts.ts';
+import { withCommonAxis } from '../charts/several-quantities.ts';
+import type { Comparison } from '../comparison/compare.ts';
+import type { ChartAxes } from '../comparison/rivals.ts';
+import type { Study } from '../comparison/study.ts';
 import { decideDrawing } from '../curves/line-drawing.ts';
 import { GROWING_METRICS } from '../curves/progress-line.ts';
-import { readsUnranked } from '../question/sampling.ts';
-import { hasCondition, isCostUnderBudget } from '../question/training-target.ts';
+import { comparesEngines } from '../engines/engine-marks.ts';
 import { freeAxes } from '../results/free-axes.ts';
+import type { Results } from '../results/results.ts';
 import { withoutRaw } from '../statistics/quantities.ts';
-import { type Comparison, compare } from './compare.ts';
-import { createField } from './field.ts';
-import { measuresOf, type Objective } from './measures.ts';
-import { type ChartAxes, rivalsOf } from './rivals.ts';
-import type { Study } from './study.ts';
+import type { Objective } from './criterion.ts';
+import { readsUnranked } from './sampling.ts';
+import { hasCondition } from './training-target.ts';
 
 export interface ChartObjective extends Objective, Pick<Comparison, 'bestCode'> {
   readonly axes?: ChartAxes;
 }
+
+const RANKED_ARGUMENTS: ReadonlyMap<string, string> = new Map([
+  ['line', 'y'],
+  ['bar', 'y'],
+  ['scatter', 'y'],
+  ['heatmap', 'value'],
+]);
 
 const BEST_CODES: Readonly<Partial<Record<string, string>>> = {
   bar: 'chart/best',
@@ -31,20 +42,16 @@ const BEST_CODES: Readonly<Partial<Record<string, string>>> = {
   heatmap: 'chart/best-cell',
 };
 
-export function compareBy(study: Study, question: ChartObjective): Comparison {
-  const { figure, axes, bestCode } = question;
-  const field = createField(study.results, rivalsOf(study, figure.expr, axes), axes?.x);
-  return { ...compare(field, measuresOf(study, question)), bestCode };
-}
-
 /** `undefined` if the chart ranks nothing. A table asks about its first quantity. */
-export function questionOfChart(written: Chart, model: ChartModel, study: Study): ChartObjective | undefined {
+export function objectiveOfChart(written: Chart, study: Study): ChartObjective | undefined {
   const { experiment, results } = study;
   const { chart } = decideDrawing(written, experiment, results);
   const x = figureIn(chart, 'x');
   const figure = figureIn(chart, 'value') ?? figureIn(chart, 'y');
-  const better = directionIn(model);
-  if (!figure || !better || isFromOutside(chart) || model.comparesEngines) return undefined;
+  const better = directionOf(chart, study);
+  if (!figure || !better || comparesEngines(chart, results, experiment)) return undefined;
+  // Bounds of bisections cannot be ranked.
+  if (noteOnBisection(chart, results, experiment)) return undefined;
   if (chart.kind !== 'table' && isCostUnderBudget(figure.expr, experiment, results)) return undefined;
   if (readsUnranked(results.quantities.resolve(figure.expr), experiment)) return undefined;
   const over = sampledOver({ ...(x && { x }), y: figure }, experiment, chart);
@@ -71,16 +78,38 @@ function isProgress({ expr }: Figure, { results: { quantities } }: Study): boole
     .some((name) => name === 'step' || GROWING_METRICS.includes(name));
 }
 
-/** Bounds of bisections cannot be ranked. */
-function directionIn(model: ChartModel): Direction | undefined {
-  if (model.kind === 'heatmap' && model.summary) {
-    const { best, bounds, leads } = model.summary;
-    return (bounds && !leads) || best === 'none' ? undefined : best === 'lowest' ? 'lower' : 'higher';
-  }
-  if (model.hasBounds || (model.kind !== 'heatmap' && (model.contours || model.networks))) return undefined;
-  const goal = goalOf(model.kind === 'heatmap' ? model.value : model.y);
+/** `undefined` for charts of densities, networks and plugins. */
+function directionOf(chart: Chart, study: Study): Direction | undefined {
+  if (chart.kind === 'table') return directionOfTable(chart, study);
+  const figure = figureIn(withCommonAxis(chart), RANKED_ARGUMENTS.get(chart.kind) ?? '');
+  const goal = figure && goalOf(infoOf(figure, study.results));
   return goal && `${goal}er`;
 }
+
+function directionOfTable(chart: Chart, { experiment, results }: Study): Direction | undefined {
+  const { row, best, digits } = chart.args;
+  const figure = figureIn(chart, 'value');
+  // A plugin's kind of this name has other arguments.
+  if (!figure || !row || !digits || best?.is !== 'value' || best.value === 'none') return undefined;
+  if (best.value !== 'auto') return best.value === 'lowest' ? 'lower' : 'higher';
+  const goal = hasNoBestRow(chart, experiment, results) ? undefined : goalOfTable(infoOf(figure, results));
+  return goal && `${goal}er`;
+}
+
+/** Whether the rows of a table are different collectives, or its quantity is no merit in this experiment. */
+export function hasNoBestRow(chart: Chart, experiment: Experiment, results: Results): boolean {
+  const { run, columns } = experiment;
+  const { row } = chart.args;
+  const operation = isOperation('allreduce', run) && run.operation;
+  if (operation && row?.is === 'axis' && freeAxes(operation, results.grid, columns).has(row.name)) return true;
+  const expr = figureIn(chart, 'value')?.expr;
+  if (!expr) return false;
+  return isCostUnderBudget(expr, experiment, results) || readsUnranked(results.quantities.resolve(expr), experiment);
+}
+
+/** Under a budget such as `for 50 s`, fewer steps or bytes are no gain. */
+const isCostUnderBudget = (expr: Expr, { run }: Experiment, { quantities }: Results): boolean =>
+  isOperation('train', run) && run.stop.form === 'budget' && quantities.isCost(quantities.metricOf(expr) ?? '');
 
 export function axesOfChart(chart: Chart, { results: { grid, columns, quantities } }: Study): ChartAxes {
   const { args } = chart;
