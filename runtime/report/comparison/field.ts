@@ -2,12 +2,12 @@
 
 import type { Quantity } from '../../api/comparison.ts';
 import type { Expr } from '../../api/expr.ts';
-import type { AxisValue } from '../../api/run.ts';
+import type { PointValues } from '../../api/report.ts';
 import { chosenTexts } from '../../charts/drawing/series-looks.ts';
 import { countCombinations } from '../charts/chart-groups.ts';
-import { drawnPoint } from '../curves/curve-samples.ts';
 import { createNames, isNumeric, shownAxes } from '../looks/point-names.ts';
 import { axisValueAt, type Results } from '../results/results.ts';
+import { createShownPoint } from '../results/shown-point.ts';
 import type { Rivals } from './rivals.ts';
 import { type NumericAxis, numericAxes } from './trends/numeric-axes.ts';
 

@@ -111,7 +111,7 @@ export function hasNoBestRow(chart: Chart, experiment: Experiment, results: Resu
 const isCostUnderBudget = (expr: Expr, { run }: Experiment, { quantities }: Results): boolean =>
   isOperation('train', run) && run.stop.form === 'budget' && quantities.isCost(quantities.metricOf(expr) ?? '');
 
-export function axesOfChart(chart: Chart, { results: { grid, columns, quantities } }: Study): ChartAxes {
+export function axesOfChart(chart: Chart, { results: { grid, quantities } }: Study): ChartAxes {
   const { args } = chart;
   const axisIn = (param: string): string | undefined => (args[param]?.is === 'axis' ? args[param].name : undefined);
   const row = axisIn('row');
@@ -122,8 +122,11 @@ export function axesOfChart(chart: Chart, { results: { grid, columns, quantities
     const comparesAll = args.compare?.is === 'value' && args.compare.value === 'all';
     return { series: row, x, ...(comparesAll ? { joined: further } : { apart: further }) };
   }
-  const place = figureIn(chart, 'x')?.expr;
-  const [x] = place && quantities.runsRead(quantities.resolve(place)) === 'none' ? freeAxes(place, grid, columns) : [];
+  const place = figureIn(chart, 'x');
+  const position = place && quantities.resolve(place.expr);
+  // `step` reads no result of a run, but it is no axis either.
+  const read = position && quantities.runsRead(position) === 'none' ? [...namesIn(position)] : [];
+  const x = read.find((name) => grid.axes.some((axis) => axis.name === name));
   const facet = axisIn('facet');
   return { series: axisIn('series'), x, apart: facet ? [facet] : [] };
 }

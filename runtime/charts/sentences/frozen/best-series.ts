@@ -3,8 +3,8 @@ import type { Note } from '../../../api/note.ts';
 import type { ChartModelAxis, ChartSeries } from '../../../api/report.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { Goal } from '../../drawing/metric-goal.ts';
-import { describeWins } from '../wins.ts';
 import { leaders } from './ranking.ts';
+import { describeWins } from './wins.ts';
 
 export function bestSeries(
   series: readonly ChartSeries[],

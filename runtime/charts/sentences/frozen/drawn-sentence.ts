@@ -26,12 +26,12 @@ import { type Goal, goalOf } from '../../drawing/metric-goal.ts';
 import { labelledSeries } from '../../drawing/series-looks.ts';
 import { looksLikeValueOf, shortLabels, valueHeadings } from '../../drawing/short-labels.ts';
 import { linearScaling } from '../linear-scaling.ts';
-import { winsNote } from '../wins.ts';
 import { bestWords, isDuration, quoted } from '../words.ts';
 import { compareCurves, pointOfMean } from './best-curve.ts';
 import { bestSeries } from './best-series.ts';
 import { finalLead } from './final-lead.ts';
 import { leaders, ranked, tieWords } from './ranking.ts';
+import { winsNote } from './wins.ts';
 
 /** With `withLead`, a series that wins everywhere is followed by the size of its lead. */
 export function drawnSentence(chart: ChartModel, withLead = false): Note | undefined {

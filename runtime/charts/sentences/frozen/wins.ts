@@ -1,12 +1,12 @@
 /** Puts the leaders at the values of an axis into words: `multitree is fastest up to 4 MiB, then nccl`. */
 
-import type { Quantity } from '../../api/comparison.ts';
-import type { Note } from '../../api/note.ts';
-import { answerNote } from '../../base/notes/note.ts';
-import { shownUnit } from '../../base/units/format.ts';
-import { groupLabel } from '../drawing/drawn-axes.ts';
-import { looksLikeValueOf, shortLabels } from '../drawing/short-labels.ts';
-import { quoted } from './words.ts';
+import type { Quantity } from '../../../api/comparison.ts';
+import type { Note } from '../../../api/note.ts';
+import { answerNote } from '../../../base/notes/note.ts';
+import { shownUnit } from '../../../base/units/format.ts';
+import { groupLabel } from '../../drawing/drawn-axes.ts';
+import { looksLikeValueOf, shortLabels } from '../../drawing/short-labels.ts';
+import { quoted } from '../words.ts';
 
 /** Sentences with more ranges are hard to read. */
 const MAX_RANGES = 3;

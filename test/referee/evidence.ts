@@ -1,0 +1,86 @@
+/** What the records of a study show. The referee computes all values itself, and imports only types from the product. */
+import type { Criterion } from '../../runtime/api/comparison.ts';
+import type { ExperimentReport, PointValues } from '../../runtime/api/report.ts';
+import type { RunRecord, SummaryRecord } from '../../runtime/api/run.ts';
+
+export interface Point {
+  readonly at: PointValues;
+  /** By seed. */
+  readonly runs: readonly SummaryRecord[];
+}
+
+export interface Evidence {
+  readonly report: ExperimentReport;
+  /** Of a search: the best trials, with their fresh seeds if they have any. */
+  readonly points: readonly Point[];
+  /** All points, with the seeds that took part in the choice. */
+  readonly trials: readonly Point[];
+  /** The loss that `until` asks for. */
+  readonly target?: number;
+  /** Whether the target is tested at an interval. */
+  readonly hasInterval: boolean;
+  /** Reports a finding unless the condition holds. */
+  expect(holds: boolean, kind: string, detail: string): void;
+}
+
+export interface Measured extends Point {
+  /** The mean of the recorded values, whatever the outcomes. */
+  readonly value: number;
+  /** By seed: lower is better, and a run that falls short is infinite. */
+  readonly scores: readonly number[];
+  readonly score: number;
+}
+
+export const mean = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0) / values.length;
+
+export const areNear = (a: number, b: number, tolerance = 1e-5): boolean =>
+  a === b || Math.abs(a - b) <= tolerance * Math.min(Math.max(Math.abs(a), Math.abs(b)), Number.MAX_VALUE);
+
+export const isAt = ({ at }: Pick<Point, 'at'>, values: PointValues = {}, axes = Object.keys(values)): boolean =>
+  axes.every((axis) => at[axis] === values[axis]);
+
+export function pointsOf(records: readonly RunRecord[]): readonly Point[] {
+  const points = new Map<string, { at: PointValues; runs: SummaryRecord[] }>();
+  for (const run of records.filter((record) => record.type === 'summary').sort((a, b) => a.repeat - b.repeat)) {
+    const key = JSON.stringify(run.axes);
+    points.set(key, { at: run.axes, runs: [...(points.get(key)?.runs ?? []), run] });
+  }
+  return [...points.values()];
+}
+
+export const hasReached = ({ metrics, isMetOnlyByMean }: SummaryRecord, target = -Infinity): boolean =>
+  !metrics.diverged && !isMetOnlyByMean && Number(metrics.loss) <= target;
+
+export function finalValue({ metrics }: SummaryRecord, label: string): number {
+  return metrics[label === 'step' ? 'steps' : label] ?? (label === 'wallClock' ? metrics.elapsedTime : null) ?? NaN;
+}
+
+/** From a trace of every step. Steps that add no cost cannot be told apart, and a run that ends above the level has only touched it. */
+function arrivalOf(run: SummaryRecord, label: string, level: number): number {
+  const { steps, values } = run.trace!;
+  const costs = label === 'step' ? steps : values[label];
+  const isBelow = (loss: number | null): boolean => loss !== null && loss <= level * (1 + 1e-6);
+  if (!isBelow(finalValue(run, 'loss'))) return Infinity;
+  return costs.find((cost, i) => cost !== costs[i - 1] && isBelow(values.loss[i])) ?? finalValue(run, label);
+}
+
+export function measure(point: Point, { form, quantity, better }: Criterion, level?: number): Measured {
+  const values = point.runs.map((run) =>
+    form === 'arrival' ? arrivalOf(run, quantity.label, Number(level)) : finalValue(run, quantity.label),
+  );
+  const scores = point.runs.map((run, i) => {
+    const fallsShort =
+      run.metrics.diverged || Number.isNaN(values[i]) || (form === 'target' && !hasReached(run, level));
+    return fallsShort ? Infinity : better === 'higher' ? 1 / values[i] : values[i];
+  });
+  return { ...point, value: mean(values), scores, score: mean(scores) };
+}
+
+/** By 5 % on average, and with every seed. */
+export const beatsClearly = (a: Measured, b: Measured): boolean =>
+  1.05 * a.score < b.score && a.scores.every((score, i) => score < (b.scores[i] ?? b.score));
+
+export const describe = (...points: readonly Measured[]): string =>
+  points
+    .map(({ at, value, score }) => `${JSON.stringify(at)} has ${score < Infinity ? value : 'no result'}`)
+    .join('; ');

@@ -1,0 +1,68 @@
+/** The referee: judges the answer, the comparison, the default table and the default charts of a study by its records. */
+import type { ExperimentReport } from '../../runtime/api/report.ts';
+import type { RunRecord } from '../../runtime/api/run.ts';
+import { type Evidence, isAt, type Point, pointsOf } from './evidence.ts';
+import { judgeCharts, judgeComparison, judgeTable, verdictOf } from './judge-outputs.ts';
+import { judgeSentence } from './judge-sentences.ts';
+import type { Study } from './studies.ts';
+
+export interface Submission {
+  readonly study: Study;
+  readonly report: ExperimentReport;
+  readonly latex: string;
+  /** With a trace of every step, if the report compares arrivals. */
+  readonly records: readonly RunRecord[];
+  readonly reversed?: ExperimentReport;
+}
+
+export interface Review {
+  readonly findings: readonly string[];
+  readonly nAnswers: number;
+  /** The answering sentences that have no data, or a number that their data do not explain. */
+  readonly unchecked: readonly string[];
+}
+
+export function judge({ study, report, latex, records, reversed }: Submission): Review {
+  const findings: string[] = [];
+  const [, target, interval] = /until loss <= ([\d.]+)( every)?/.exec(study.lines[0]) ?? [];
+  const trials = pointsOf(records.filter((record) => !('isFresh' in record)));
+  const evidence: Evidence = {
+    report,
+    trials,
+    points: report.searches ? bestTrials(report, trials, records) : trials,
+    target: target ? Number(target) : undefined,
+    hasInterval: interval !== undefined,
+    expect(holds, kind, detail) {
+      if (!holds) findings.push(`${kind}: ${detail}`);
+    },
+  };
+  const { comparison, answer } = report;
+  const sentences = answer?.sentences ?? [];
+  const unchecked = sentences.filter((note) => !judgeSentence(note, evidence) && note.role === 'answer');
+  if (comparison) {
+    const { label } = comparison.criteria[0].quantity;
+    evidence.expect(study.asked?.includes(label) ?? true, 'question', `${label} instead of ${study.asked}`);
+    judgeComparison(comparison, evidence);
+    judgeTable(latex, comparison, evidence);
+    judgeCharts(comparison, evidence);
+  }
+  if (reversed) {
+    const [ours, theirs] = [report, reversed].map(verdictOf);
+    evidence.expect(ours === theirs, 'order', `${ours}, but reversed ${theirs}`);
+  }
+  const nAnswers = sentences.filter(({ role }) => role === 'answer').length;
+  return { findings, nAnswers, unchecked: unchecked.map(({ text }) => text) };
+}
+
+/** A search without a result is represented by all its trials. */
+function bestTrials(
+  report: ExperimentReport,
+  trials: readonly Point[],
+  records: readonly RunRecord[],
+): readonly Point[] {
+  const fresh = pointsOf(records.filter((record) => 'isFresh' in record));
+  return (report.searches ?? []).flatMap(({ at, best }) => {
+    const own = [...fresh, ...trials].filter((point) => isAt(point, { ...at, ...best[0]?.axes }));
+    return best.length > 0 ? own.slice(0, 1) : own;
+  });
+}

@@ -1,0 +1,126 @@
+/** Answers, default tables and default charts follow from the runs, as judged by a program that shares no code with the reports. */
+import assert from 'node:assert/strict';
+import type { Note } from '../../runtime/api/note.ts';
+import type { Statement } from '../../runtime/api/statement.ts';
+import { pick, seededStream } from '../seeded.ts';
+import { bySize, itLong } from '../size.ts';
+import { judge, type Review, type Submission } from './judge.ts';
+import { type Study, studyOf } from './studies.ts';
+import { submit } from './submit.ts';
+
+const N_STUDIES = bySize({ reduced: 4, complete: 40, exhaustive: 1000 });
+const BATCH = 100;
+
+async function review(study: Study): Promise<Review> {
+  const submission = await submit(study);
+  const found = judge(submission);
+  assert.deepEqual(found.findings, [], [...study.lines, submission.report.answer?.text, ...found.findings].join('\n'));
+  return found;
+}
+
+/** The period changes the speed of a method, so its best final loss is often not its fastest setting. */
+function timedGrid(index: number): Study {
+  const random = seededStream(`timed grid ${index}`);
+  const curvatures = Array.from({ length: 4 }, () => 0.5 + random.integer(35) / 10);
+  const workers = `workers(4, computeTime: ${pick(random, [10, 100])} ms, gradient: 100 MB)`;
+  const network = `switched(4, bandwidth: ${pick(random, [1, 10])} Gbps)`;
+  const rival = pick(random, ['scaffold(lr, period: h)', 'momentum(lr, 0.5)', 'ef21(sgd(lr), topK(25%))']);
+  return {
+    lines: [
+      `train quadratic([${curvatures}]) with method across ${workers} on ${network} using ring for 32 steps`,
+      `vary method = [localSgd(lr, period: h), ${rival}]`,
+      `vary lr = ${pick(random, ['[0.02, 0.1]', '[0.05, 0.2]'])}`,
+      'vary h = [1, 4, 16]',
+    ],
+  };
+}
+
+describe('the referee', () => {
+  const reviews: Review[] = [];
+  const reviewOf = async (index: number): Promise<Review> => (reviews[index] ??= await review(studyOf(index)));
+
+  for (let start = 0; start < N_STUDIES; start += BATCH) {
+    const end = Math.min(N_STUDIES, start + BATCH);
+    it(`finds nothing in the studies ${start} to ${end - 1}`, async () => {
+      for (let index = start; index < end; index++) await reviewOf(index);
+    });
+  }
+
+  itLong('leaves at most 5 % of the answering sentences unchecked', async () => {
+    for (let index = 0; index < N_STUDIES; index++) await reviewOf(index);
+    const unchecked = reviews.flatMap((one) => one.unchecked);
+    const nAnswers = reviews.reduce((sum, one) => sum + one.nAnswers, 0);
+    assert.ok(unchecked.length <= 0.05 * nAnswers, unchecked.join('\n'));
+  });
+
+  itLong('finds no row of a timed grid that beats its named winner', async () => {
+    for (let index = 0; index < bySize({ reduced: 0, complete: 6, exhaustive: 60 }); index++)
+      await review(timedGrid(index));
+  });
+});
+
+describe('the referee, given a planted error', () => {
+  const SGD = { method: 'sgd', lr: 0.3 };
+  const MOMENTUM = { method: 'momentum', lr: 0.01 };
+  let right: Submission;
+
+  before(async () => {
+    right = await submit({
+      lines: [
+        'train quadratic([1, 4]) with if method == "sgd" then sgd(lr) else momentum(lr, 0.9) for 20 steps',
+        'vary method = ["sgd", "momentum"]',
+        'vary lr = [0.01, 0.3]',
+      ],
+    });
+    assert.deepEqual(judge(right), { findings: [], nAnswers: 1, unchecked: [] });
+  });
+
+  function withSentence(change: (note: Note) => Partial<Note>): Submission {
+    const [note] = right.report.answer!.sentences!;
+    return { ...right, report: { ...right.report, answer: { text: '', sentences: [{ ...note, ...change(note) }] } } };
+  }
+
+  const withText = (from: string | RegExp, to: string): Submission =>
+    withSentence(({ text }) => ({ text: text.replace(from, to) }));
+
+  const withStatement = (kind: Statement['kind'], points: Statement['points'], value?: number): Submission =>
+    withSentence(({ statements = [] }) => ({
+      statements: [...statements, { ...statements[0], kind, points, value, axis: 'lr' }],
+    }));
+
+  const withTable = (from: string | RegExp, to: string): Submission => ({
+    ...right,
+    latex: right.latex.replace(from, to),
+  });
+
+  const PLANTED: readonly (readonly [error: string, finding: string, plant: () => Submission])[] = [
+    ['a changed digit', 'false/number', () => withText('0.159', '0.149')],
+    ['exchanged values', 'false/number', () => withText(/(3.18e-7)(.*)(0.159)/, '$3$2$1')],
+    ['the name of the loser', 'false/name', () => withText('`sgd`', '`momentum`')],
+    ['a losing winner', 'false/wins', () => withStatement('wins', [MOMENTUM])],
+    ['a winner at a bad setting', 'false/wins', () => withStatement('wins', [{ ...SGD, lr: 0.01 }])],
+    ['a point that never ran', 'false/point', () => withStatement('wins', [{ ...SGD, lr: 1 }])],
+    ['a wrong value', 'false/value', () => withStatement('value', [SGD], 0.159)],
+    ['a wrong factor', 'false/ratio', () => withStatement('ratio', [SGD, MOMENTUM], 2)],
+    ['a wrong lowest', 'false/best', () => withStatement('best', [MOMENTUM])],
+    ['a wrong last place', 'false/worst', () => withStatement('worst', [SGD])],
+    ['a wrong tie', 'false/near', () => withStatement('near', [SGD, MOMENTUM], 0.01)],
+    ['a denied lead', 'false/unclear', () => withStatement('unclear', [SGD, MOMENTUM])],
+    ['a wrong direction', 'false/rises', () => withStatement('rises', [{ ...SGD, lr: 0.01 }, SGD])],
+    ['a winner without a mark', 'table/bold', () => withTable('textbf', 'textrm')],
+    ['a marked loser', 'table/bold', () => withTable('& 1.59', '& \\textbf 1.59')],
+    ['a table of another quantity', 'table/value', () => withTable('& 1.59', '& 2.00')],
+    ['another question', 'question', () => ({ ...right, study: { ...right.study, asked: ['steps'] } })],
+  ];
+
+  for (const [error, finding, plant] of PLANTED) {
+    it(`finds ${error}`, () => {
+      const kinds = judge(plant()).findings.map((text) => text.split(':')[0]);
+      assert.ok(kinds.includes(finding), String(kinds));
+    });
+  }
+
+  it('does not count a sentence with a further number as checked', () => {
+    assert.equal(judge(withText(/\.$/, ', 7 times less.')).unchecked.length, 1);
+  });
+});
