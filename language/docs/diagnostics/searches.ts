@@ -12,9 +12,9 @@ export const SEARCH_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'search/nothing',
     severity: 'error',
-    when: 'an experiment has a `minimize` or `maximize` line, but no `search` line.',
-    why: 'There is nothing to choose.',
-    fix: 'Write `search` instead of `vary` for the settings to choose, or remove the goal.',
+    when: 'an experiment without a `search` line has a goal with a budget, a second goal, or a goal and no `vary` line.',
+    why: 'A sweep runs all its points, and ranks them by one goal.',
+    fix: 'Write `search` instead of `vary` for the settings to choose, or keep one goal without a budget.',
   },
   {
     code: 'search/goals',
@@ -26,14 +26,14 @@ export const SEARCH_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'search/direction',
     severity: 'warning',
-    when: 'a search maximizes a value for which lower is better, or the reverse.',
+    when: 'a goal maximizes a value for which lower is better, or the reverse.',
     why: 'It would report the worst point as the best. Searches for the strongest attack are not marked.',
     fix: 'Swap `minimize` and `maximize`; a quick fix does this. To look for the worst case, write `maximize higherIsBetter(loss)`.',
   },
   {
     code: 'search/fixed-goal',
     severity: 'warning',
-    when: 'the goals of a search read no result, or only the `steps` of runs with a fixed length.',
+    when: 'the goals read no result, or only the `steps` of runs with a fixed length.',
     why: 'The runs then have no influence on which point is the best.',
     fix: 'Use a metric of the runs, or end them with `until`.',
   },

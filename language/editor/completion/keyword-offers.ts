@@ -11,6 +11,7 @@ import { innerKeywordDoc } from '../../docs/keywords.ts';
 import * as ast from '../../generated/ast.ts';
 import { bodyAround } from '../../semantics/bodies/body-locals.ts';
 import { expectationAt } from '../../semantics/expectation.ts';
+import { isSearchLine } from '../../semantics/lines/elaborate-goals.ts';
 import { PARTS_OF_MODELS } from '../../semantics/methods/elaborate-state.ts';
 import { isCallee } from '../../semantics/names/resolve.ts';
 import { fits, PURE_NUMBER } from '../../semantics/types.ts';
@@ -89,6 +90,8 @@ function makesSense(rule: string, word: string, place: Continuation, catalog: Ca
       return isMethodCategory(bodyAround(node)?.category);
     case 'Range log':
       return around(ast.isVary)?.searched === true || around(ast.isRange)?.count !== undefined;
+    case 'Goal within':
+      return around(ast.isExperiment)?.statements.some(isSearchLine) ?? false;
     case 'Goal with':
       return around(ast.isGoal)?.budget !== undefined;
     case 'Expect within':

@@ -4,6 +4,7 @@ import type { ChartChoice, ChartLine } from '../../api/chart.ts';
 import type { Param, Params } from '../../api/descriptor.ts';
 import type { Expr } from '../../api/expr.ts';
 import type { Chart, ChartArg, Experiment, Figure } from '../../api/plan.ts';
+import { goalsOf } from '../../api/plan.ts';
 import { type ChartModel, SEARCH_RUNS, type SeriesChartModel } from '../../api/report.ts';
 import { drawnFigures } from '../../base/expr/chart-title.ts';
 import { byX } from '../../charts/build/series.ts';
@@ -130,9 +131,9 @@ function argument(param: Param | undefined, text: string, experiment: Experiment
   return { is: 'figure', figure: figureOf(text, experiment) };
 }
 
-/** `text` is a name, a statistic of one such as `median(time)`, or a goal of the search. */
+/** `text` is a name, a statistic of one such as `median(time)`, or a goal. */
 function figureOf(text: string, experiment: Experiment): Figure {
-  const goal = experiment.search?.goals.find(({ label }) => label === text);
+  const goal = goalsOf(experiment).find(({ label }) => label === text);
   if (goal) return { expr: goal.expr, label: text, unit: goal.unit };
   const [, fn, folded] = /^(median|std)\((.+)\)$/.exec(text) ?? [];
   const name = folded ?? text;

@@ -2,6 +2,7 @@
 
 import type { Expr } from '../../api/expr.ts';
 import type { Experiment } from '../../api/plan.ts';
+import { goalsOf } from '../../api/plan.ts';
 import type { EvaluationWarning } from '../../api/report.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import type { EvaluationError } from '../../base/expr/evaluation-error.ts';
@@ -63,9 +64,9 @@ function reasonOf({ column, record, error }: FailedCell, { rawScopeAt }: Results
   });
   return reason;
 }
-/** The calls in the goals of a search and in charts, at the end of each run or along its curve. */
+/** The calls in goals and in charts, at the end of each run or along its curve. */
 function failuresOutsideOfRows(results: Results, experiment: Experiment): readonly FailedCell[] {
-  const { charts, search, columns, computed = [] } = experiment;
+  const { charts, columns, computed = [] } = experiment;
   const isComputed = (name: string): boolean => computed.some((call) => call.name === name);
   const hasCall = (expr: Expr): boolean =>
     subexpressions(expr).some((part) => calledExprs(part).length > 0 || (part.op === 'name' && isComputed(part.name)));
@@ -84,7 +85,7 @@ function failuresOutsideOfRows(results: Results, experiment: Experiment): readon
     }
   }
 
-  for (const { expr } of search?.goals ?? []) if (hasCall(expr)) addFailures(expr, 'the goal', false);
+  for (const { expr } of goalsOf(experiment)) if (hasCall(expr)) addFailures(expr, 'the goal', false);
   for (const chart of charts) {
     for (const expr of figuresOf(chart).filter(reachesCall)) {
       if (isOverSteps(decideDrawing(chart, experiment, results).chart, experiment))

@@ -8,6 +8,7 @@ import { axesOfFold } from '../../base/expr/evaluate.ts';
 import { namesIn, partsOf } from '../../base/expr/walk.ts';
 import { withSentences } from '../../base/notes/answer.ts';
 import { warningNote } from '../../base/notes/note.ts';
+import { type AxisUse, linesOf } from '../comparison/roles.ts';
 import type { Results } from '../results/results.ts';
 import { resultExpressions } from '../table/asked-columns.ts';
 
@@ -35,7 +36,7 @@ export function withTestSelectionNote(
   return report;
 }
 
-/** The expressions whose best value a fold over a numeric axis selects, as in `max(testAccuracy, over: lr)`. */
+/** The expressions whose best value a goal selects, or a fold over a numeric axis such as `max(testAccuracy, over: lr)`. */
 export function goalsOfGrid(experiment: Experiment, { grid, quantities }: Results): readonly Expr[] {
   const goalsIn = (expr: Expr): readonly Expr[] => {
     const inner = partsOf(expr).flatMap(goalsIn);
@@ -47,5 +48,19 @@ export function goalsOfGrid(experiment: Experiment, { grid, quantities }: Result
     const selectsBest = better && expr.fn.endsWith(better === 'lower' ? 'min' : 'max');
     return selectsBest && tunesNumber ? [expr.target, ...inner] : inner;
   };
-  return resultExpressions(experiment).flatMap(goalsIn);
+  const { goal } = experiment;
+  const selected = resultExpressions(experiment).flatMap(goalsIn);
+  return goal && variesHyperparameter(experiment) ? [goal.expr, ...selected] : selected;
+}
+
+/** Comparing methods, systems or data sets on the test data selects no hyperparameter. */
+function variesHyperparameter(experiment: Experiment): boolean {
+  const lines = linesOf(experiment);
+  const isNumberOfModel = ({ isNamed, parts }: AxisUse): boolean =>
+    !isNamed && (parts.has('other') || parts.has('budget'));
+  // Beside methods, such a number is a condition under which they are compared.
+  const hasRivals = lines.some(({ role }) => role === 'method' || role === 'system');
+  return lines.some(
+    ({ role, axes }) => role === 'tuned' || (!hasRivals && (role === 'setting' || axes.some(isNumberOfModel))),
+  );
 }

@@ -1,6 +1,6 @@
 /** Reads the points of a stored run from its records. The values are the means that its tables and charts show. */
 import type { Expr } from '../../../api/expr.ts';
-import type { Experiment } from '../../../api/plan.ts';
+import type { Experiment, Goal } from '../../../api/plan.ts';
 import type { Cell } from '../../../api/report.ts';
 import type { RunRecord } from '../../../api/run.ts';
 import { printAxisValue } from '../../../base/expr/axis-values.ts';
@@ -38,8 +38,10 @@ function pointsOfGrid({ experiment, records }: View): RunPoints {
   const isSearch = experiment.search !== undefined;
   const results = collectResults(experiment, records, isSearch ? 'skipped' : 'pending');
   const { grid, finished, nRepeats, quantities } = results;
-  const figures = figuresOf(experiment);
+  const { goal } = experiment;
+  const figures = figuresOf(experiment).filter(({ name }) => name !== goal?.label);
   const exprs = figures.map(({ name }): [string, Expr] => [name, { op: 'name', name }]);
+  if (goal) exprs.push([goal.label, goal.expr]);
   const estimator = createEstimator(results);
   const boundsAt = createBoundFinder(exprs, results);
   const settingsIn = createPointSettings(experiment);
@@ -61,6 +63,7 @@ function pointsOfGrid({ experiment, records }: View): RunPoints {
     });
   }
   const metrics: RunMetric[] = [
+    ...(goal ? [metricOfGoal(goal, experiment)] : []),
     ...figures.map((figure, i) => ({
       ...shownColumn(figure, experiment),
       better: quantities.directionOf(exprs[i][1]),
@@ -106,13 +109,13 @@ function pointsOfSearch(experiment: Experiment, records: readonly RunRecord[], n
       isAnswer: answers.has(trial),
     };
   });
-  const goalMetrics = goals.map(
-    ({ label, unit, direction }): RunMetric => ({
-      ...shownColumn({ name: label, unit }, experiment),
-      better: direction === 'maximize' ? 'higher' : 'lower',
-      isGoal: true,
-    }),
-  );
+  const goalMetrics = goals.map((goal) => metricOfGoal(goal, experiment));
   const others = all.metrics.filter(({ name }) => !goals.some(({ label }) => label === name));
   return { ...all, metrics: [...goalMetrics, ...others], points };
 }
+
+const metricOfGoal = ({ label, unit, direction }: Goal, experiment: Experiment): RunMetric => ({
+  ...shownColumn({ name: label, unit }, experiment),
+  better: direction === 'maximize' ? 'higher' : 'lower',
+  isGoal: true,
+});
