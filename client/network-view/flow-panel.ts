@@ -1,5 +1,5 @@
 /** Below the drawing of a fabric: the seeds to choose from, the colours of the jobs, and who shares a cable. */
-import type { NetworkPicture } from '../../runtime/api/network-picture.ts';
+import type { CableFlows, NetworkPicture } from '../../runtime/api/network-picture.ts';
 import { element } from '../webview/element.ts';
 import { readTheme } from '../webview/theme.ts';
 import { idleColour, jobColour, SHARED } from './colours.ts';
@@ -8,7 +8,7 @@ import { swatch } from './swatch.ts';
 
 export interface FlowPanel {
   readonly element: HTMLElement;
-  /** Begins with the busiest cable. */
+  /** Begins with the busiest cable, if one stands out. */
   show(picture: NetworkPicture | undefined): void;
   list(cable: number): void;
   restyle(): void;
@@ -27,10 +27,11 @@ export function createFlowPanel(onSeed: (nth: number) => void): FlowPanel {
     const all = shown?.jobs ?? [];
     const theme = readTheme();
     const nPlaced = new Set(all.flatMap(({ ranks }) => ranks)).size;
+    const isShared = shown?.traffic?.flows?.jobsOn.some(({ length }) => length > 1);
     jobs.replaceChildren(
       ...all.map(({ name, does }, job) => swatch(jobColour(theme, job), does ? `${name}: ${does}` : name, 'rank')),
       ...(shown?.jobs && nPlaced < shown.nRanks ? [swatch(idleColour(theme), 'idle ranks', 'rank')] : []),
-      ...(all.length > 1 && shown?.traffic ? [swatch(jobColour(theme, SHARED), 'cables of several jobs')] : []),
+      ...(isShared ? [swatch(jobColour(theme, SHARED), 'cables of several jobs')] : []),
     );
   };
   return {
@@ -47,9 +48,7 @@ export function createFlowPanel(onSeed: (nth: number) => void): FlowPanel {
         ),
       );
       sharing.textContent =
-        picture && traffic?.flows
-          ? `Busiest cable: ${describeSharing(picture, traffic.flows.busiest)} Click a cable for its flows.`
-          : '';
+        picture && traffic?.flows ? `${busiestText(picture, traffic.flows)} Click a cable for its flows.` : '';
       restyle();
     },
     list(cable) {
@@ -61,3 +60,6 @@ export function createFlowPanel(onSeed: (nth: number) => void): FlowPanel {
     },
   };
 }
+
+const busiestText = (picture: NetworkPicture, { busiest, isEven }: CableFlows): string =>
+  isEven ? 'No single cable is the busiest.' : `Busiest cable: ${describeSharing(picture, busiest)}`;

@@ -100,7 +100,9 @@ export function describeLoad({ algorithm, run, busiestLink }: Traffic, most: num
   const { experiment, point, engine, size, time } = run;
   if (busiestLink) {
     const total = `${algorithm} sent ${formatQuantity(size, 'B')} in ${formatQuantity(time, 's')}`;
-    return `Run of ${experiment}${point && ` at ${point}`}: ${total}. Cables were busy for up to ${percent(most)} of that time; the busiest link is ${busiestLink.name}`;
+    const { name, equallyBusy } = busiestLink;
+    const busiest = equallyBusy ? `${equallyBusy.nLinks} links are about equally busy` : `the busiest link is ${name}`;
+    return `Run of ${experiment}${point && ` at ${point}`}: ${total}. Cables were busy for up to ${percent(most)} of that time; ${busiest}`;
   }
   const sent = `${algorithm} sent up to ${formatQuantity(most * size, 'B')} over a cable in one direction`;
   return `Run of ${experiment}${point && ` at ${point}`}: ${sent} in ${formatQuantity(time, 's')}, simulated with fidelity ${engine}`;

@@ -67,7 +67,7 @@ export function paintScene(
 
 /** Marks the cable that the text below the drawing names. */
 function paintBusiest({ context, theme, k }: Brush, { picture: { ends, traffic }, points, bends }: Scene): void {
-  if (!traffic?.flows) return;
+  if (!traffic?.flows || traffic.flows.isEven) return;
   const cable = traffic.flows.busiest >> 1;
   const path = new Path2D();
   addCable(path, points[ends[2 * cable]], points[ends[2 * cable + 1]], bends[cable]);
@@ -206,7 +206,7 @@ const APART = 22;
 function paintFlowCounts({ context, theme, k }: Brush, { picture, points, bends }: Scene): void {
   const { ends, nRanks, traffic } = picture;
   if (!traffic?.flows) return;
-  const { busiest, perStep: counts = traffic.flows.counts } = traffic.flows;
+  const { busiest, isEven, perStep: counts = traffic.flows.counts } = traffic.flows;
   const countOf = (cable: number): number => Math.max(counts[2 * cable], counts[2 * cable + 1]);
   const trunks = [...bends.keys()].filter((cable) => ends[2 * cable] >= nRanks && countOf(cable) > 1);
   const fullest = trunks.filter((cable) => countOf(cable) >= counts[busiest]);
@@ -220,7 +220,7 @@ function paintFlowCounts({ context, theme, k }: Brush, { picture, points, bends 
   const taken = new Set<string>();
   const cellOf = ([x, y]: readonly number[], across = 0, down = 0): string =>
     `${Math.round((2 * x * k) / APART) + across} ${Math.round((2 * y * k) / APART) + down}`;
-  for (const cable of new Set([busiest >> 1, ...shown])) {
+  for (const cable of new Set(isEven ? shown : [busiest >> 1, ...shown])) {
     const places = ALONG.map((at) => pointOn(points[ends[2 * cable]], points[ends[2 * cable + 1]], bends[cable], at));
     const place = places.find((one) => !taken.has(cellOf(one)));
     if (!place) continue;

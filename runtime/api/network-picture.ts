@@ -109,6 +109,8 @@ export interface CableFlows {
   readonly listed: readonly (readonly FlowOnCable[])[];
   /** The entry of the cable of the first job that needs longest for its data. */
   readonly busiest: number;
+  /** `true` if most cables of that job are about as busy, so that `busiest` does not stand out. */
+  readonly isEven?: true;
   /** Per cable: the jobs that use it. */
   readonly jobsOn: readonly (readonly number[])[];
 }

@@ -2,7 +2,8 @@
 import type { CableFlows, FlowOnCable, Traffic } from '../../api/network-picture.ts';
 import { linkShares } from '../../engines/fabric/routed-job.ts';
 import { cablesOf } from '../../networks/routing/cables.ts';
-import { flowsPerLink, flowsPerStep, slowestLink } from './busiest-link.ts';
+import { equallyBusy } from '../../networks/routing/equally-busy.ts';
+import { flowsPerLink, flowsPerStep, linkTimes, slowestLink } from './busiest-link.ts';
 import type { Winner } from './prepare-collective.ts';
 
 /** Flows that are listed for each direction of a cable, and for all cables together. */
@@ -15,7 +16,9 @@ export function fabricTraffic({ cables, jobs }: NonNullable<Winner['onFabric']>)
   const [load, counts] = [new Float64Array(nSides), new Int32Array(nSides)];
   const jobsOn = Array.from({ length: nSides / 2 }, () => new Set<number>());
   const listed = Array.from({ length: nSides }, (): FlowOnCable[] => []);
-  const busiest = sideOf[Math.max(0, slowestLink(cables, jobs))];
+  const slowest = Math.max(0, slowestLink(cables, jobs));
+  const busiest = sideOf[slowest];
+  const isEven = equallyBusy(linkTimes(cables, jobs), slowest, (link) => sideOf[link] >> 1)?.areFew === false;
   const mostPerSide = Math.min(MOST_PER_SIDE, Math.floor(MOST_LISTED / nSides));
   flowsPerLink(cables, jobs).forEach((count, link) => {
     counts[sideOf[link]] += count;
@@ -35,6 +38,13 @@ export function fabricTraffic({ cables, jobs }: NonNullable<Winner['onFabric']>)
       }
     });
   });
-  const flows: CableFlows = { counts: [...counts], perStep, listed, busiest, jobsOn: jobsOn.map((own) => [...own]) };
+  const flows: CableFlows = {
+    counts: [...counts],
+    perStep,
+    listed,
+    busiest,
+    ...(isEven && { isEven }),
+    jobsOn: jobsOn.map((own) => [...own]),
+  };
   return { load: Array.from(load, (share) => Number(share.toPrecision(5))), flows };
 }

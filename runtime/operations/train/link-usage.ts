@@ -5,6 +5,7 @@ import type { LinkUsage } from '../../api/traffic.ts';
 import type { BusiestLink } from '../../api/training.ts';
 import { withFallbackPaths } from '../../networks/jobs/fallback-paths.ts';
 import { notesOnUsedLinks } from '../../networks/jobs/job-notes.ts';
+import { equallyBusy } from '../../networks/routing/equally-busy.ts';
 import { vertexNames } from '../../networks/routing/fabric-of.ts';
 import { utilizationOf } from '../../networks/routing/utilization.ts';
 import type { NetworkHistory } from './network-history.ts';
@@ -17,11 +18,23 @@ export function busiestLinkOf(history: NetworkHistory, { busy, time, elapsed }: 
   let busiest = 0;
   for (let id = 1; id < busy.length; id++) if (busy[id] > busy[busiest] * (1 + TOLERANCE)) busiest = id;
   if (!(busy[busiest] > 0 && elapsed > 0)) return undefined;
+  const { ids } = history;
+  // An interface and the link behind it carry the same bytes.
+  const { kind } = ids.resourceOf(busiest);
+  const ofKind = busy.map((own, id) => (own > 0 && ids.resourceOf(id).kind === kind ? own : 0));
+  const equal = equallyBusy(ofKind, busiest, (id) => cableOf(history, id));
   return {
     name: nameOf(history, busiest),
     utilization: Number(utilizationOf(busy[busiest], elapsed).toPrecision(6)),
     ...(busy[busiest] > time * (1 + TOLERANCE) && { isOverloaded: true }),
+    ...(equal && { equallyBusy: equal }),
   };
+}
+
+/** Equal for both directions. */
+function cableOf({ ids }: NetworkHistory, id: number): string {
+  const resource = ids.resourceOf(id);
+  return String(resource.kind === 'interfaces' ? resource.rank : [resource.from, resource.to].sort());
 }
 
 /** The first network, with its fallback paths if the run has used them. */

@@ -55,14 +55,19 @@ function withBusiestLink(
     .flatMap((one) => one.runs.map((record) => ({ point: one, run: record })))
     .reduce((a, b) => (severityOf(b.run) > severityOf(a.run) ? b : a));
   if (!run.busiestLink) return answer;
-  const { name, utilization, isOverloaded } = run.busiestLink;
+  const { name, utilization, isOverloaded, equallyBusy } = run.busiestLink;
   const seed = point.runs.length > 1 ? ` at seed ${results.seed + run.repeat}` : '';
   const where = `${withPoint(point, results, points)}${seed}`;
   if (isOverloaded) return withWarning(answer, name, where);
   if (utilization < BUSY) return answer;
   const sentence = busyLinkText(run.busiestLink, where);
   return withSentences(answer, [
-    descriptionNote('link/busiest', sentence, { link: name, utilization, ...nameOf(point, results) }),
+    descriptionNote('link/busiest', sentence, {
+      link: name,
+      utilization,
+      ...(equallyBusy && { nLinks: equallyBusy.nLinks }),
+      ...nameOf(point, results),
+    }),
   ]);
 }
 

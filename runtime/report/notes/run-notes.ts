@@ -6,8 +6,8 @@ import { groupBy } from '../../base/group-by.ts';
 import { DATA_CODE, dataNote } from '../../base/notes/data-note.ts';
 import { givenNotes, textOfNote } from '../../base/notes/note.ts';
 import { PLAIN_TEXT, readPlainNote } from '../../base/notes/read-plain-text.ts';
-import { createNames } from '../looks/point-names.ts';
 import type { Results } from '../results/results.ts';
+import { createNoteScope } from './note-scope.ts';
 
 type Runs = readonly SummaryRecord[];
 
@@ -19,25 +19,14 @@ export function notesOfRuns(results: Results): readonly NoteOrText[] {
   const distinct = [...groupBy(runs.filter(({ notes }) => notes).flatMap(givenNotes), textOfNote).values()].map(
     ([note]) => (typeof note === 'string' ? readPlainNote(note) : note),
   );
+  const scopeOf = createNoteScope(runs, results);
   return [...groupBy(distinct, (note) => (isMeasured(note) ? note.code : note.text)).values()].map((alike) => {
     const [note] = alike;
     if (isMeasured(note)) return mostSevere(alike, runs, results);
     if (note.code === DATA_CODE) return withAxisOfData(note, runs, results);
-    const text = note.text + scopeText(note, runs, results);
+    const text = note.text + scopeOf(note.text);
     return note.code === PLAIN_TEXT ? text : { ...note, text };
   });
-}
-
-/** ` (3 of 16 runs, with torus)` for a note that only some runs have. */
-function scopeText(note: Note, runs: Runs, results: Results): string {
-  const affected = runs.filter((run) => hasNote(run, note));
-  if (affected.length === 0 || affected.length === runs.length) return '';
-  const [first] = affected;
-  const shared = Object.keys(first.axes).filter((name) =>
-    affected.every(({ axes }) => axes[name] === first.axes[name]),
-  );
-  const place = createNames(results, shared)(first.point);
-  return ` (${affected.length} of ${runs.length} runs${place && `, with ${place}`})`;
 }
 
 /** Of notes that differ only in a measured value, the most severe one, with its point. */

@@ -3,7 +3,7 @@ import type { BusiestLink } from '../../../api/training.ts';
 import type { SeedOutcome, TimeFactors, TrainingOutcome } from '../../../api/training-explanation.ts';
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';
 import { andList } from '../../../base/text/and-list.ts';
-import { formatNumber } from '../../../base/units/format.ts';
+import { formatNumber, withCommas } from '../../../base/units/format.ts';
 import { areEqual, arriveTogether, compareScores, type Sampled, type Score } from '../../comparison/verdict.ts';
 import { meanPath } from '../../statistics/cost-range.ts';
 import { percentText, timeText } from '../words.ts';
@@ -45,8 +45,13 @@ export function sharesText(factors: TimeFactors, where = ''): string {
   return `A step takes ${timeText(stepTime(factors))}${where}: ${andList(shares)}.`;
 }
 
-export const busyLinkText = ({ name, utilization }: BusiestLink, where = ''): string =>
-  `The busiest link is ${name}, busy for ${formatNumber(100 * utilization, 3)} % of the time${where}.`;
+/** It names the link only if that stands out, alone or among a few. */
+export function busyLinkText({ name, utilization, equallyBusy }: BusiestLink, where = ''): string {
+  const share = `${formatNumber(100 * utilization, 3)} % of the time${where}`;
+  if (!equallyBusy) return `The busiest link is ${name}, busy for ${share}.`;
+  const links = `${withCommas(equallyBusy.nLinks)} links${equallyBusy.areFew ? `, such as ${name},` : ''}`;
+  return `${links} are about equally busy, for up to ${share}.`;
+}
 
 export const isBetweenTests = ({ runs }: Pick<TrainingOutcome, 'runs'>): boolean =>
   runs.some(({ earliest }) => earliest);

@@ -205,6 +205,12 @@ describe('the busiest link of a training', () => {
       /The busiest link is site\[0\] → site\[1\], busy for 75 % of the time\.$/,
     ));
 
+  it('is not named among equal ones', async () => {
+    const answer = await answerOf(`sgd(0.01) ${team(5)} on five using ring for 3 steps`, builtinCatalog);
+    assert.match(answer, / 10 links are about equally busy/);
+    assert.doesNotMatch(answer, /→/);
+  });
+
   it('belongs to the workers that have sent, although others were simulated in their place', async () => {
     const { busiest } = await run(`lastTwo ${team(5)} on five using ring for 1 steps`);
     assert.equal(busiest?.name, 'rank 3 → switch 0');
