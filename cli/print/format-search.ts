@@ -1,12 +1,13 @@
 /** The answer of a search as text: the best points, what mattered, and how to see all runs. */
 
 import { plainText } from '../../driver/plain-text.ts';
-import type { ExperimentReport } from '../../runtime/api/report.ts';
+import type { Answer, ExperimentReport } from '../../runtime/api/report.ts';
 import { answersOfSearches } from '../../runtime/charts/drawing/search-answer.ts';
 import { isSummary } from '../../runtime/charts/tables/summary-table.ts';
 import { formatTable, type TableOptions } from './format-table.ts';
 
-export function formatSearches(report: ExperimentReport, options: TableOptions): string {
+/** A best point that is part of `said` is not repeated. */
+export function formatSearches(report: ExperimentReport, options: TableOptions, said?: Answer): string {
   const answers = answersOfSearches(report);
   // A summary table compares the searches, so that one line for each is enough.
   if (answers.length > 1 && report.charts.some(isSummary)) {
@@ -16,7 +17,9 @@ export function formatSearches(report: ExperimentReport, options: TableOptions):
     .map(({ best, mattered, tried, columns, rows }) => {
       const table = rows.length > 1 ? formatTable({ ...report, axes: columns, metrics: [], rows }, options) : '';
       const shares = mattered === undefined ? '' : `importance of the settings: ${mattered}\n`;
-      return `best: ${plainText(best.replaceAll('`', ''))}\n${table}${shares}${tried}\n`;
+      const isSaid = answers.length === 1 && said?.text.includes(best);
+      const head = isSaid ? '' : `best: ${plainText(best.replaceAll('`', ''))}\n`;
+      return `${head}${table}${shares}${tried}\n`;
     })
     .join('\n');
 }

@@ -39,10 +39,13 @@ export function drawCharts(charts: readonly ChartModel[], { colors, width, said 
   return charts
     .map((chart) => {
       const answer = answerBelow(chart, said);
+      const title = plainText(unicodeText(chart.title));
+      // Bars begin with the names of their axes, which can be the title.
+      const lines = linesOf(chart, width, paint);
       return [
-        ...(chart.title ? [bold(plainText(unicodeText(chart.title)))] : []),
+        ...(title ? [bold(title)] : []),
         ...wrappedText(plainText(answer ?? '').replaceAll('`', ''), width, stringWidth),
-        ...linesOf(chart, width, paint),
+        ...(title && lines[0] === title ? lines.slice(1) : lines),
         '',
       ];
     })

@@ -2,9 +2,14 @@
 import stringWidth from 'string-width';
 import { plainText } from '../../driver/plain-text.ts';
 import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
+import { wrappedText } from '../../runtime/charts/drawing/wrapped-text.ts';
 import type { SummaryTable } from '../../runtime/charts/tables/summary-table.ts';
 
-export function drawSummary({ rows, groupStarts, note }: SummaryTable): readonly string[] {
+/** `width` wraps the note. */
+export function drawSummary(
+  { rows, groupStarts, note }: SummaryTable,
+  width = Number.POSITIVE_INFINITY,
+): readonly string[] {
   const texts = rows.map((row) =>
     row.map(({ text, isBest }) => `${plainText(unicodeText(text))} ${isBest ? '*' : ' '}`),
   );
@@ -14,5 +19,7 @@ export function drawSummary({ rows, groupStarts, note }: SummaryTable): readonly
     return c === 0 ? text + blanks : blanks + text;
   };
   const lines = texts.flatMap((row, r) => [...(groupStarts.includes(r) ? [''] : []), row.map(padded).join('  ')]);
-  return [...lines, plainText(unicodeText(note))].map((line) => `  ${line}`.trimEnd());
+  return [...lines, ...wrappedText(plainText(unicodeText(note)), width - 2, stringWidth)].map((line) =>
+    `  ${line}`.trimEnd(),
+  );
 }

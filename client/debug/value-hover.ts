@@ -8,11 +8,11 @@ import { isOperation } from '../../runtime/api/operations.ts';
 import type { BodyValues, SlowReplay, ValueHistory } from '../../runtime/api/point-details.ts';
 import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
 import { writtenBy } from '../../runtime/bodies/watch/monitor.ts';
+import { placeOfRow } from '../../runtime/report/looks/point-look.ts';
 import { LANGUAGE } from '../language-client.ts';
 import type { AskOfPoint, PlaceOfPoint } from '../panel/ask-of-point.ts';
 import type { Results } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
-import { placeOfRow } from '../webview/table/row-of-point.ts';
 import { historyChart, historyText, labelOf } from './history-text.ts';
 
 const CHART_COMMAND = '_syncline.showValues';

@@ -1,7 +1,7 @@
 /** Draws the corresponding charts of compared runs as one. */
 
 import type { ChartModel, SeriesChartModel } from '../../runtime/api/report.ts';
-import type { ComparedRun } from './compared-runs.ts';
+import { type ComparedRun, inSweep } from './compared-runs.ts';
 import { joinSeries } from './join-series.ts';
 import { isStack, joinStacks } from './join-stacks.ts';
 import { sentencesOfColumn } from './runs-answer.ts';
@@ -41,7 +41,7 @@ export function joinCharts(group: readonly ChartOfRun[]): ChartModel {
       models,
       group.map(({ run }) => run.name),
     );
-  if (!models.every(isJoinable)) return { ...models[0], title: `${group[0].run.name}: ${models[0].title}` };
+  if (!models.every(isJoinable)) return chartOfOneRun(group[0]);
   const series = joinSeries(
     models,
     group.map(({ run }) => run),
@@ -87,4 +87,10 @@ export function joinCharts(group: readonly ChartOfRun[]): ChartModel {
           models[0].y.label,
         ),
   };
+}
+
+/** The points of its cells also name the run, as the joined rows do. */
+function chartOfOneRun({ run, model }: ChartOfRun): ChartModel {
+  const sources = model.kind === 'heatmap' && model.sources?.map((one) => ({ ...one, point: inSweep(run, one.point) }));
+  return { ...model, title: `${run.name}: ${model.title}`, ...(sources && { sources }) };
 }

@@ -162,6 +162,7 @@ function show(view: ResultsView): void {
   if (
     !before ||
     before.charts !== view.report?.charts ||
+    before.scoreboard !== view.report?.scoreboard ||
     nCharts === 0 ||
     isMarked ||
     isNewRun ||

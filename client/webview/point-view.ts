@@ -6,6 +6,7 @@ import { hasAxisValues } from '../../runtime/charts/tables/point-key.ts';
 import { hasSeeds } from '../../runtime/charts/tables/seed-means.ts';
 import { busyLinkText } from '../../runtime/report/explanation/training/time-factors.ts';
 import { BUSY } from '../../runtime/report/explanation/words.ts';
+import { type ChartedPoints, distinctLooks, placeOfRow, pointName } from '../../runtime/report/looks/point-look.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
 import { element } from './element.ts';
 import type { CollectiveHost, CollectiveView } from './explanation/collective-view.ts';
@@ -15,12 +16,11 @@ import type { TrainingView } from './explanation/training-view.ts';
 import { keepUnits } from './keep-units.ts';
 import { isOtherRun } from './other-run.ts';
 import { createPointCurves } from './point-curves.ts';
-import { type ChartedPoints, distinctLooks, pointName } from './point-look.ts';
 import { placeAfter, revealPoint } from './point-placement.ts';
 import { createPointRequests, type PointRequests } from './point-requests.ts';
 import { differenceOfReplay } from './replay-difference.ts';
 import { followSelectionKeys } from './selection-keys.ts';
-import { placeOfRow, type Row } from './table/row-of-point.ts';
+import type { Row } from './table/row-of-point.ts';
 import type { TimelineChart } from './timeline/timeline-chart.ts';
 
 /** What was clicked to open a point. */

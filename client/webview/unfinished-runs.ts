@@ -2,9 +2,10 @@
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import type { UnfinishedRun } from '../../runtime/api/unfinished.ts';
 import { readableCell } from '../../runtime/charts/drawing/format-cell.ts';
+import { placeOfRow } from '../../runtime/report/looks/point-look.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
 import { element } from './element.ts';
-import { placeOfRow, type Row } from './table/row-of-point.ts';
+import type { Row } from './table/row-of-point.ts';
 
 export interface UnfinishedRuns {
   readonly element: HTMLElement;

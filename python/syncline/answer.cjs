@@ -29,6 +29,7 @@ const functions = {
       ...report,
       storedPlan: report.storedPlan,
       charts: report.charts.map(library.chartSvg),
+      scoreboardHtml: library.scoreboardHtml(report),
       expectations: report.expectations.map(({ measured, unit, shownAs, digits, ...claim }) => ({
         ...claim,
         measured: measured === null ? null : library.formatQuantity(measured, shownAs ?? unit, digits),

@@ -7,7 +7,7 @@ from typing import Any, Mapping, Union
 import pandas as pd
 from IPython.core.magic import Magics, cell_magic, magics_class
 from IPython.core.magic_arguments import argument, magic_arguments, parse_argstring
-from IPython.display import SVG, display
+from IPython.display import HTML, SVG, display
 
 from .errors import SynclineError
 from .results import frame_of, reports_of
@@ -38,8 +38,10 @@ class SynclineMagics(Magics):
         for report in reports:
             if "answer" in report:
                 print(report["answer"]["text"].replace("`", ""))
-            for chart in report["charts"]:
+            for index, chart in enumerate(report["charts"]):
                 display(SVG(chart))
+                if index == 0 and report["scoreboardHtml"]:
+                    display(HTML(report["scoreboardHtml"]))
             if report["expectations"]:
                 print("\n".join(map(claim_line, report["expectations"])))
         frames = {report["experiment"]: frame_of(report) for report in reports}

@@ -44,6 +44,7 @@ export { chartsPdf } from './files/chart-pdf.ts';
 export { chartSvg, chartsSvg } from './files/chart-svg.ts';
 export { exportedCharts } from './files/exported-charts.ts';
 export { reportsHtml } from './files/report-html.ts';
+export { scoreboardMarkdown } from './files/scoreboard-markup.ts';
 export { reportLatex } from './files/summary-latex.ts';
 export { vegaLiteReport } from './files/vega-lite.ts';
 export { networkPlot } from './network/network-plot.ts';

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { figureOf } from '../../cli/print/format-claims.ts';
 import type * as Library from '../../library/index.ts';
 import { escapeMarkup } from '../../runtime/base/text/markup.ts';
+import { scoreboardHtml } from '../../runtime/charts/files/scoreboard-markup.ts';
 import { pictureOf, type Site } from './chart-images.ts';
 import { FOLDER_OF_EXAMPLES } from './examples-of-page.ts';
 
@@ -41,7 +42,10 @@ export async function resultOf({ text, withOneChart, hash }: Shown, site: Site):
     const answer = report.answer && escapeMarkup(report.answer.text).replace(/`([^`]*)`/g, '<code>$1</code>');
     return [
       ...(answer ? [`<p>${answer}</p>`] : []),
-      ...report.charts.slice(0, withOneChart ? 1 : undefined).map((chart) => pictureOf(site, chart, report.title)),
+      ...report.charts
+        .slice(0, withOneChart ? 1 : undefined)
+        .map((chart) => pictureOf(site, chart, report.title))
+        .toSpliced(1, 0, withOneChart ? '' : scoreboardHtml(report)),
       ...(claims.length > 0 ? [`<ul>${claims.join('')}</ul>`] : []),
     ];
   });

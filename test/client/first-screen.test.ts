@@ -1,13 +1,12 @@
 /** What the first screen of the results says: the answer of a test, the points to explain, their reason, and the axis. */
 import assert from 'node:assert/strict';
-import { reasonText } from '../../client/webview/answer/reason-text.ts';
 import type { ExperimentReport, SeriesChartModel } from '../../runtime/api/report.ts';
 import { startsAtZero } from '../../runtime/charts/drawing/starts-at-zero.ts';
 import { pointsToExplain } from '../../runtime/report/explanation/points-to-explain.ts';
 import { reportOf } from '../runtime/report/report-of.ts';
 
 const training = (method: string): string => `train quadratic([1]) with ${method} for 10 steps`;
-const reasonOf = (report: ExperimentReport): string => reasonText(report, pointsToExplain(report)) ?? '';
+const reasonOf = (report: ExperimentReport): string => report.reason ?? '';
 
 describe('the points to explain', () => {
   for (const lines of [['vary lr = [0.01, 0.1, 0.5]'], ['search lr = [0.01, 0.1, 0.5]', 'minimize loss']]) {
@@ -35,10 +34,40 @@ describe('the reason under the answer', () => {
       `vary alg = [${algorithms}]`,
     );
 
-  it('is the load of a link for large messages, and the steps for small ones', async () => {
+  it('is the load of a link for large messages, and its idle time for small ones', async () => {
     // 2 (n - 1) / n and log2(n) times the message.
     assert.match(reasonOf(await race('8 MB', 'recursiveDoubling, ring')), /14 ms with `ring` and 24 ms with/);
-    assert.match(reasonOf(await race('1 kB', 'ring, halvingDoubling')), /3 with `halvingDoubling` and 7 with `ring`/);
+    // 2 log2(n) and 2 (n - 1) steps, each over two links.
+    assert.match(
+      reasonOf(await race('1 kB', 'ring, halvingDoubling')),
+      /idle for 60 µs with `halvingDoubling` and 140 µs/,
+    );
+  });
+
+  const timed = (methods: string, ...lines: readonly string[]): Promise<ExperimentReport> =>
+    reportOf(
+      'train quadratic([1]) with m across workers(4, computeTime: 100 ms, gradient: 1 MB)',
+      'on switched(4, bandwidth: 1 Gbps) using ring',
+      ...lines,
+      `vary m = [${methods}]`,
+    );
+
+  it('splits the deciding cost of trainings into steps and the cost of a step', async () => {
+    const [methods, until] = ['sgd(0.01), momentum(0.05, 0.5)', 'until loss <= 0.01 within 500 steps'];
+    // 0.5 × 0.99^(2 k) reaches 0.01 at k = 195, and the ring sends 1.5 MB in 12 ms.
+    assert.equal(
+      reasonOf(await timed(methods, until)),
+      '`sgd` needs 10.8 times as many steps (195 against 18); a step takes 112 ms with both.',
+    );
+    assert.match(reasonOf(await timed(methods, until, 'minimize bytesUploaded')), /a step costs 1 MB with both/);
+    assert.equal(
+      reasonOf(await timed('sgd(0.1), localSgd(0.1, period: 4)', 'for 8 steps', 'minimize wallClock')),
+      'A step takes 103 ms with `localSgd` and 112 ms with `sgd`; most of the difference is sending.',
+    );
+  });
+
+  it('gives no time if the criterion is another one', async () => {
+    assert.equal(reasonOf(await timed('sgd(0.1), localSgd(0.2, period: 4)', 'for 8 steps', 'minimize loss')), '');
   });
 
   it('says that a loss is still falling only if it is', async () => {

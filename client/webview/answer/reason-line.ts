@@ -1,12 +1,12 @@
 /** The line under the answer: its reason, and the button **Explain**. */
 
 import { pointsToExplain } from '../../../runtime/report/explanation/points-to-explain.ts';
+import { pointName } from '../../../runtime/report/looks/point-look.ts';
+import { reasonOf } from '../../../runtime/report/reason/reason.ts';
 import type { ResultsView } from '../../messages.ts';
 import { element, withBoldNames } from '../element.ts';
 import { keepUnits } from '../keep-units.ts';
-import { pointName } from '../point-look.ts';
 import type { Row } from '../table/row-of-point.ts';
-import { reasonText } from './reason-text.ts';
 
 export interface ReasonLine {
   readonly element: HTMLElement;
@@ -30,7 +30,8 @@ export function createReasonLine(onExplain: (points: readonly Row[]) => void): R
       if (!report || root.hidden) return;
       const names = points.flatMap((point, index) => pointName(report, point, points[1 - index]) || []);
       const question = `What would improve ${names.map((name) => `\`${name}\``).join(' and ') || 'it'}?`;
-      text.replaceChildren(...withBoldNames(keepUnits(reasonText(report, points) ?? question)));
+      // Cancelled runs and reports of earlier versions have no stored reason.
+      text.replaceChildren(...withBoldNames(keepUnits(report.reason ?? reasonOf(report) ?? question)));
       button.title = `Run ${names.join(' and ') || 'it'} again with one change at a time, and list the changes that help`;
     },
   };

@@ -6,6 +6,7 @@ import { answerOf } from '../../../runtime/charts/drawing/answer.ts';
 import { heatmapsOf } from '../../../runtime/charts/drawing/facets.ts';
 import { withoutEarlierRun } from '../../../runtime/charts/drawing/without-earlier-run.ts';
 import type { ChartSettings, EarlierChart, ResultsView } from '../../messages.ts';
+import { createScoreboard, type Scoreboard } from '../answer/scoreboard.ts';
 import { createEarlierRun, withEarlier } from '../earlier-run.ts';
 import { element } from '../element.ts';
 import type { PointOrigin } from '../point-view.ts';
@@ -58,6 +59,9 @@ export function createCharts({
   const charts: ChartView[] = [];
   const earlier = createEarlierRun();
   const small = createSmallCharts({ shown: () => charts[0]?.shown(), smoothing: () => settings[0]?.smoothing });
+  const scoreboard: Scoreboard = createScoreboard((row) =>
+    onOpenPoint(row, { element: scoreboard.element, chart: charts[0]?.shown() }),
+  );
   let experiment: string | undefined;
   /** The last chart of the earlier run that was drawn with other options, per chart. */
   const redrawn: { readonly key: string; readonly model: Promise<ChartModel | null> }[] = [];
@@ -98,13 +102,12 @@ export function createCharts({
     container.insertBefore(charts[index].element, next?.element ?? null);
   }
 
-  /** They follow the charts of the file's `chart` lines, or else the first chart. */
+  /** They follow the charts of the file's `chart` lines, or else the first chart and its scoreboard. */
   function placeSmallCharts(models: readonly ChartModel[]): void {
     const last = charts.findLast((chart, index) => !models[index].isDefault && chart.element.parentElement === root);
-    const anchor = (last ?? charts.at(0))?.element;
-    // An opened point stays directly below its chart.
-    const previous = anchor?.nextElementSibling?.matches('.point') ? anchor.nextElementSibling : anchor;
-    if (small.element.previousElementSibling !== previous) previous?.after(small.element);
+    const chart = last ?? charts.at(0);
+    const anchor = chart === charts[0] && scoreboard.element.isConnected ? scoreboard : chart;
+    if (anchor) placeBelow(small.element, anchor.element);
   }
 
   return {
@@ -134,6 +137,8 @@ export function createCharts({
         const previousAnswer = index > 0 ? answerOf(wanted[index - 1]) : undefined;
         if (report) charts[index].show(model, { ...report, previousAnswer });
       });
+      if (isDrawable && scoreboard.show(report)) placeBelow(scoreboard.element, charts[0].element);
+      else scoreboard.element.remove();
       placeSmallCharts(wanted);
       small.show(isDrawable ? earlier.otherCurves() : []);
       return charts.length;
@@ -153,6 +158,12 @@ export function createCharts({
         : figureImage({ ...model, width });
     },
   };
+}
+
+/** An opened point stays directly below what was clicked. */
+function placeBelow(part: HTMLElement, anchor: HTMLElement): void {
+  const previous = anchor.nextElementSibling?.matches('.point') ? anchor.nextElementSibling : anchor;
+  if (part.previousElementSibling !== previous) previous.after(part);
 }
 
 function hasValues(model: ChartModel): boolean {

@@ -96,8 +96,3 @@ function rowsNamed(rows: readonly Row[], axes: readonly ReportColumn[], part: st
 
 /** `sgd` and `lr: 0.1` for `sgd(lr: 0.1)`. */
 const wordsOf = (text: string): readonly string[] => text.split(/[()]|, /).filter((word) => word !== '');
-
-/** `size = 16 MiB, alg = ring` */
-export function placeOfRow(row: Row, axes: ExperimentReport['axes']): string {
-  return axes.map((axis) => `${axis.name} = ${cellText(row, axis)}`).join(', ');
-}

@@ -23,6 +23,7 @@ import {
 } from '../tables/seed-means.ts';
 import { tellingAxes } from '../tables/table-columns.ts';
 import { chartSvg } from './chart-svg.ts';
+import { scoreboardHtml } from './scoreboard-markup.ts';
 
 const MOST_ROWS = 1000;
 
@@ -33,6 +34,7 @@ h1 { font-size: 1.6em; } h2 { margin-top: 2.2em; font-size: 1.3em; } h3 { font-s
 svg { width: 100%; height: auto; margin: 6px 0 18px; }
 table { border-collapse: collapse; font-variant-numeric: tabular-nums; white-space: nowrap; }
 th, td { padding: 3px 12px 3px 0; text-align: right; border-bottom: 1px solid var(--line); }
+.scoreboard { display: block; overflow-x: auto; } .scoreboard th { font-weight: normal; color: var(--faint); }
 .scroll { max-height: 460px; overflow: auto; }
 ul { padding: 0; list-style: none; } li { margin: 5px 0; }
 pre { padding: 14px; overflow: auto; border: 1px solid var(--line); border-radius: 5px; font-size: 13px; }
@@ -102,7 +104,7 @@ function experimentOf(report: ExperimentReport, isOneOfMany: boolean): string {
     ({ message }) => `<p class="warning">Warning: ${withNames(message)}</p>`,
   );
   const head = `${heading}${answerFirst(report)}${warnings.join('')}<p class="faint">${about.join('<br>')}</p>`;
-  return `<section>${head}${drawings.toSpliced(1, 0, otherCurvesOf(report)).join('')}${searchesOf(report)}${claimsOf(report)}${tableOf(report)}</section>`;
+  return `<section>${head}${drawings.toSpliced(1, 0, scoreboardHtml(report), otherCurvesOf(report)).join('')}${searchesOf(report)}${claimsOf(report)}${tableOf(report)}</section>`;
 }
 
 function otherCurvesOf({ otherCurves = [] }: ExperimentReport): string {

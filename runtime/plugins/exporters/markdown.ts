@@ -2,13 +2,20 @@
 import { defineExporter } from '../../api/exporter.ts';
 import type { Cell } from '../../api/report.ts';
 import { codeInMarkdown, inMarkdown } from '../../base/index.ts';
-import { answerBesideBest, answersOfSearches, boundIn, markBound, withBounds } from '../../charts/index.ts';
+import {
+  answerBesideBest,
+  answersOfSearches,
+  boundIn,
+  markBound,
+  scoreboardMarkdown,
+  withBounds,
+} from '../../charts/index.ts';
 
 export const markdown = defineExporter({
   name: 'markdown',
   summary: 'The rows and claims as Markdown, for notes and pull requests.',
-  doc: `A heading, the answer, a table with one row per run, and a list of claims with their results. Numbers are in base units, with six digits unless they
-are integers; the header of the table has the units. A missing value is an empty cell.`,
+  doc: `A heading, the answer, a table with one row per run, the scoreboard of a sweep with two axes, and a list of claims with their results. The rows are in base units, with six digits except for
+integers; the header of the table has the units. A missing value is an empty cell.`,
   cites: [],
   params: {},
   examples: ['markdown'],
@@ -36,7 +43,9 @@ are integers; the header of the table has the units. A missing value is an empty
       .join('');
     const answer = answerBesideBest(report);
     const first = answer && `${inMarkdown(answer.replaceAll('`', ''))}\n\n`;
-    return `### ${inMarkdown(heading)}\n\n${first}${answers}${table}${claims && `\n${claims}`}`;
+    // The rows stay the first table, for programs that read them.
+    const scoreboard = scoreboardMarkdown(report);
+    return `### ${inMarkdown(heading)}\n\n${first}${answers}${table}${scoreboard && `\n${scoreboard}`}${claims && `\n${claims}`}`;
   },
 });
 

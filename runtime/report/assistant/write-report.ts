@@ -9,6 +9,7 @@ import { measuredText } from '../../base/units/measured-text.ts';
 import { answerBelow } from '../../charts/drawing/answer.ts';
 import { answersOfSearches } from '../../charts/drawing/search-answer.ts';
 import { stacksInWords } from '../../charts/drawing/stacks-in-words.ts';
+import { scoreboardMarkdown } from '../../charts/files/scoreboard-markup.ts';
 import { cellText, lowerBoundIn, seedsNote, withUnitSystems } from '../../charts/tables/seed-means.ts';
 import { mentionedColumns } from '../../charts/tables/table-columns.ts';
 
@@ -40,9 +41,11 @@ export function writeReport(report: ExperimentReport, { lets, notes }: ReportDet
         .join(' | '),
     );
   const nHidden = rows.length - table.length;
+  const scoreboard = scoreboardMarkdown(report);
   return [
     `${experiment}${title && title !== experiment ? `: ${title}` : ''}`,
     ...(answer ? [answer.text] : []),
+    ...(scoreboard ? [scoreboard] : []),
     ...(report.warnings ?? []).map(({ message }) => `warning: ${message}`),
     ...[...notes, ...(report.notes ?? []), seedsNote(report)].flatMap((note) => (note ? `note: ${note}` : [])),
     ...answersOfSearches(report).flatMap(({ best, mattered, tried }) => [

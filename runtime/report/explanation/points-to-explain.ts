@@ -1,4 +1,6 @@
 /** Selects the points for **Explain** under the answer. The comparison in the report has already ranked them. */
+
+import type { ConditionRanking } from '../../api/comparison.ts';
 import type { ExperimentReport } from '../../api/report.ts';
 import { hasAxisValues } from '../../charts/tables/point-key.ts';
 import type { Row } from '../../charts/tables/seed-means.ts';
@@ -19,10 +21,16 @@ export function pointsToExplain(report: ExperimentReport): readonly Row[] {
   return rival ? [leader, rival] : [leader];
 }
 
-/** The axis values of at most two points. Of several conditions, it takes the last with a winner, such as the largest size. */
-function leadingPoints({ comparison, searches, progress }: ExperimentReport): readonly Row[] {
+/** Of several conditions, it is the last with a winner, such as the largest size. */
+export function conditionToExplain({ comparison }: ExperimentReport): ConditionRanking | undefined {
   const conditions = comparison?.criteria[0].conditions ?? [];
-  const condition = conditions.findLast(({ winner }) => winner !== undefined) ?? conditions.at(-1);
+  return conditions.findLast(({ winner }) => winner !== undefined) ?? conditions.at(-1);
+}
+
+/** The axis values of at most two points. */
+function leadingPoints(report: ExperimentReport): readonly Row[] {
+  const { comparison, searches, progress } = report;
+  const condition = conditionToExplain(report);
   if (comparison && condition?.ranking.length) {
     const leaders = condition.ranking.slice(0, comparison.candidates.length > 0 ? 2 : 1);
     const tunedAxes = Object.keys(comparison.roles).filter((axis) => comparison.roles[axis] === 'tuned');
@@ -32,6 +40,10 @@ function leadingPoints({ comparison, searches, progress }: ExperimentReport): re
       return tuned || tunedAxes.every((axis) => axis in values) ? [values] : [];
     });
   }
-  if (searches) return searches.flatMap(({ at, best }) => best.map(({ axes }) => ({ ...at, ...axes }))).slice(0, 1);
+  if (searches) {
+    const found = searches.flatMap(({ at, best }) => best.map(({ axes }) => ({ ...at, ...axes })));
+    // Without a best point, Explain can still find a change with which a trial succeeds.
+    return [found[0] ?? { ...searches[0]?.at, ...searches[0]?.nearest?.axes }];
+  }
   return progress.total === (progress.seeds ?? 1) ? [{}] : [];
 }

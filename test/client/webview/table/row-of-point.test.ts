@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { placeOfRow, rowOfMark } from '../../../../client/webview/table/row-of-point.ts';
+import { rowOfMark } from '../../../../client/webview/table/row-of-point.ts';
+import { placeOfRow } from '../../../../runtime/report/looks/point-look.ts';
 
 const axes = [
   { name: 'size', unit: 'B' },

@@ -206,7 +206,7 @@ describe('the busiest link of a training', () => {
     ));
 
   it('is not named among equal ones', async () => {
-    const answer = await answerOf(`sgd(0.01) ${team(5)} on five using ring for 3 steps`, builtinCatalog);
+    const answer = await answerOf(`sgd(0.01) ${team(5, '', '1 ms')} on five using ring for 3 steps`, builtinCatalog);
     assert.match(answer, / 10 links are about equally busy/);
     assert.doesNotMatch(answer, /→/);
   });

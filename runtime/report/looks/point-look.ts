@@ -1,9 +1,8 @@
 /** The name and the colour that a point has in the legends of a report. */
-import type { ChartModel, ExperimentReport, SeriesLook } from '../../runtime/api/report.ts';
-import { seriesLooks } from '../../runtime/charts/drawing/series-looks.ts';
-import { hasAxisValues } from '../../runtime/charts/tables/point-key.ts';
-import { cellText } from '../../runtime/charts/tables/seed-means.ts';
-import type { Row } from './table/row-of-point.ts';
+import type { ChartModel, ExperimentReport, SeriesLook } from '../../api/report.ts';
+import { seriesLooks } from '../../charts/drawing/series-looks.ts';
+import { hasAxisValues } from '../../charts/tables/point-key.ts';
+import { cellText, type Row } from '../../charts/tables/seed-means.ts';
 
 export type ChartedPoints = Pick<ExperimentReport, 'axes' | 'rows' | 'charts' | 'comparison'>;
 
@@ -65,4 +64,9 @@ function looksOfChart(chart: ChartModel): readonly PointLook[] {
     const label = quantity ? look.label.slice(0, -`, ${quantity}`.length) : look.label;
     return Object.keys(axes).length > 0 ? [{ ...look, label, axes }] : [];
   });
+}
+
+/** `size = 16 MiB, alg = ring` */
+export function placeOfRow(row: Row, axes: ExperimentReport['axes']): string {
+  return axes.map((axis) => `${axis.name} = ${cellText(row, axis)}`).join(', ');
 }

@@ -1,0 +1,47 @@
+/** The winner of a comparison and its nearest rival, with the rows that a reason reads. */
+import type { Criterion, RankedCandidate } from '../../api/comparison.ts';
+import type { ExperimentReport } from '../../api/report.ts';
+import { sampleMean } from '../../base/numbers/sample-mean.ts';
+import type { Row } from '../../charts/tables/seed-means.ts';
+import { conditionToExplain } from '../explanation/points-to-explain.ts';
+import { placeOfRow, pointName } from '../looks/point-look.ts';
+import { SEED } from '../table/rows.ts';
+
+export interface Side {
+  /** In backticks. */
+  readonly name: string;
+  readonly ranked: RankedCandidate;
+  readonly runs: readonly Row[];
+}
+
+export interface Duel {
+  readonly criterion: Criterion;
+  readonly winner: Side;
+  readonly rival: Side;
+  /** `size = 1 MiB`; empty if there is only one. */
+  readonly condition: string;
+}
+
+/** `points` are the two of `pointsToExplain`. `undefined` without a winner, or if its rival has no result. */
+export function duelOf(report: ExperimentReport, points: readonly Row[]): Duel | undefined {
+  const criterion = report.comparison?.criteria[0];
+  const condition = conditionToExplain(report);
+  if (!criterion || condition?.winner === undefined || condition.ranking[1].shortfall) return undefined;
+  const [winner, rival] = points.map(
+    (point, i): Side => ({
+      name: `\`${pointName(report, point, points[1 - i])}\``,
+      ranked: condition.ranking[i],
+      runs: runsOf(report, point),
+    }),
+  );
+  const axes = report.axes.filter(({ name }) => name in condition.at);
+  return { criterion, winner, rival, condition: placeOfRow(points[0], axes) };
+}
+
+/** The rows of all seeds of a point. */
+export const runsOf = ({ axes, rows }: ExperimentReport, point: Row): readonly Row[] =>
+  rows.filter((row) => axes.every(({ name }) => name === SEED || row[name] === point[name]));
+
+/** NaN if a run has no value. */
+export const meanOf = (runs: readonly Row[], column: string): number =>
+  sampleMean(runs.map((run) => Number(run[column] ?? Number.NaN)));

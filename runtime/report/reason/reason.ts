@@ -1,0 +1,32 @@
+/**
+ * The reason under the answer, in one sentence. It splits the deciding criterion into measured parts, and guesses no
+ * cause. It reads only the report, so it also serves reports that were saved without one.
+ */
+import type { ExperimentReport } from '../../api/report.ts';
+import { pointsToExplain } from '../explanation/points-to-explain.ts';
+import { busyShareReason, linkGapReason } from './collective-reason.ts';
+import { duelOf } from './duel.ts';
+import { curveReason, timeReason } from './single-training-reason.ts';
+import { stepsReason } from './steps-reason.ts';
+
+/** Names are in backticks. `undefined` if the rows do not tell, as for the lower of two losses. */
+export function reasonOf(report: ExperimentReport): string | undefined {
+  const points = pointsToExplain(report);
+  if (points.length === 0) return undefined;
+  const isTraining = 'diverged' in points[0];
+  if (points.length > 1) {
+    const duel = duelOf(report, points);
+    const text = duel && (isTraining ? stepsReason(duel) : linkGapReason(report, duel));
+    return text && `${text}${duel.condition && ` (${duel.condition})`}.`;
+  }
+  if (!isTraining) return busyShareReason(report, points[0]);
+  const { progress, comparison } = report;
+  if (progress.total === (progress.seeds ?? 1)) return timeReason(report) ?? curveReason(report);
+  return comparison?.criteria[0].quantity.unit === 's' ? timeReason(report) : undefined;
+}
+
+/** While runs are missing, the winner can still change. */
+export function withReason(report: ExperimentReport): ExperimentReport {
+  const reason = report.progress.done === report.progress.total && reasonOf(report);
+  return reason ? { ...report, reason } : report;
+}

@@ -1,0 +1,48 @@
+/** Splits the deciding cost of two trainings into their numbers of steps and the cost of a step. */
+import { formatNumber, formatQuantity, withCommas } from '../../base/units/format.ts';
+import { PROGRESS_METRICS } from '../../charts/drawing/progress-metrics.ts';
+import { areEqual } from '../comparison/verdict.ts';
+import { ACTIVITIES, stepTime, timeFactors } from '../explanation/training/time-factors.ts';
+import { type Duel, meanOf, type Side } from './duel.ts';
+
+/** The relative error of a mean that was summed in another order, or read from a stored curve. */
+const ROUNDING = 1e-5;
+
+/** Without a full stop. */
+export function stepsReason(duel: Duel): string | undefined {
+  const { criterion, winner, rival } = duel;
+  const { label, unit, shownAs } = criterion.quantity;
+  if (!unit || !PROGRESS_METRICS.includes(label) || criterion.better !== 'lower') return undefined;
+  const [ownSteps, rivalSteps] = [winner, rival].map(({ runs }) => meanOf(runs, 'steps'));
+  const ownCost = meanOf(winner.runs, label) / ownSteps;
+  const rivalCost = meanOf(rival.runs, label) / rivalSteps;
+  if (![ownCost, rivalCost].every((cost) => cost > 0 && Number.isFinite(cost))) return undefined;
+  const [own, other] = [ownCost, rivalCost].map((cost) => formatQuantity(cost, shownAs ?? unit, 3));
+  const isCheaper = ownCost < rivalCost && !areEqual(ownCost, rivalCost);
+  const verb = unit === 's' ? 'takes' : 'costs';
+  const perStep = `step ${verb} ${own} with ${own === other ? 'both' : `${winner.name} and ${other} with ${rival.name}`}`;
+
+  // Rows have neither the steps up to an arrival within a run, nor the fresh seeds of a search.
+  const isRankedByRows = ({ ranked, runs }: Side): boolean =>
+    ranked.earliest === undefined && Math.abs(Number(ranked.value) / meanOf(runs, label) - 1) < ROUNDING;
+  if (!isRankedByRows(winner) || !isRankedByRows(rival) || areEqual(ownSteps, rivalSteps)) {
+    return isCheaper
+      ? `A ${perStep}${unit === 's' ? mainActivity(duel) : ''}`
+      : `${winner.name} needs fewer steps; a ${perStep}`;
+  }
+  const counts = [rivalSteps, ownSteps].map((steps) =>
+    steps < 100 ? formatNumber(steps, 3) : withCommas(Math.round(steps)),
+  );
+  if (rivalSteps < ownSteps) return `A ${perStep}, which outweighs ${counts[1]} steps against ${counts[0]}`;
+  const ratio = formatNumber(rivalSteps / ownSteps, 3);
+  return `${rival.name} needs ${ratio} times as many steps (${counts.join(' against ')}); a ${perStep}`;
+}
+
+/** Names the activity that accounts for more than half of the difference in the time of a step. */
+function mainActivity({ winner, rival }: Duel): string {
+  const [fast, slow] = [winner, rival].map(({ runs }) => timeFactors(runs));
+  if (!fast || !slow) return '';
+  const gap = stepTime(slow) - stepTime(fast);
+  const activity = ACTIVITIES.find((name) => slow[name] - fast[name] > gap / 2);
+  return activity && gap > 0 ? `; most of the difference is ${activity}` : '';
+}
