@@ -27,7 +27,7 @@ describe('the goal of a sweep', () => {
         ${TRAIN}
         ${RATES}
         maximize loss
-        ~~~~~~~~ search/direction
+        ^^^^^^^^ warning search/direction
       }
     `));
 
