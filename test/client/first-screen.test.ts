@@ -21,6 +21,19 @@ describe('the points to explain', () => {
     });
   }
 
+  it('have the setting that the first chart selects', async () => {
+    const axes = ['vary lr = [0.01, 0.03]', 'vary mu = [0, 0.2, 0.5]'];
+    const report = await reportOf(
+      training('momentum(lr, mu)'),
+      ...axes,
+      'chart line(x: step, y: loss[lr: 0.03], series: mu)',
+    );
+    assert.deepEqual(
+      pointsToExplain(report).map(({ lr, mu }) => `${lr} ${mu}`),
+      ['0.03 0.5', '0.03 0.2'],
+    );
+  });
+
   it('are none for a plan', async () => {
     const report = await reportOf('pretrain llama3_8b with parallel(tensor: 8, batch: 8) on h100(1) for 1e11 tokens');
     assert.deepEqual(pointsToExplain(report), []);

@@ -16,6 +16,7 @@ function reportText(report: ExperimentReport): string {
   const lines = [
     ...labelled(report.answer?.isWarning ? 'answer, as a warning' : 'answer', answer),
     ...warnings.flatMap((text) => labelled(isAnswer(text) ? 'answer' : 'warning', text)),
+    ...labelled('reason', report.reason),
     ...labelled('note', ...notes),
     ...labelled('outcome', ...(outcomes ?? [])),
     ...labelled('failure', ...report.failures.map(({ axes, message }) => `${JSON.stringify(axes)} ${message}`)),

@@ -35,7 +35,10 @@ describe('the answer in the panel', () => {
   });
 
   it('has its reason, and explains the winner against its rival in the colours of the legend', async () => {
-    assert.match(await textOf(part('.reason')), /^period = 1 spends 99 % of its time sending; the busiest link is pc/);
+    assert.match(
+      await textOf(part('.reason')),
+      /^A step takes 110 ms with period = 8 and 410 ms with period = 2; most of/,
+    );
     await part('.reason button').click();
     await part('.explanation-text').nth(1).waitFor();
     assert.ok((await topOf(part('.explanation-text'))) < SIZE.height - 150);
@@ -72,5 +75,18 @@ describe('the answer in the panel', () => {
     assert.ok((await plot.boundingBox())!.height >= 2 * before.height);
     await part('.is-enlarged').getByRole('button', { name: 'Enlarge the chart' }).press('Enter');
     assert.equal((await plot.boundingBox())!.height, before.height);
+  });
+
+  it('has a scoreboard below the first chart, whose cells open their runs', async () => {
+    assert.equal(await part('.scoreboard').count(), 0);
+    await host.run(`experiment sizes {
+      allreduce size on switched(8, bandwidth: 10 Gbps, latency: 5 us) using alg
+      vary alg = [ring, recursiveDoubling]
+      vary size = 1 KiB .. 64 MiB by *16
+    }`);
+    const winners = part('.placeholder + .chart + .scoreboard strong');
+    assert.equal(await winners.count(), 5);
+    await winners.last().click();
+    assert.equal(await textOf(part('.scoreboard + .point h2')), 'ring, size = 64 MiB');
   });
 });

@@ -1,17 +1,33 @@
-/** The question of a sweep in a few words, before its run. */
+/** The question of a sweep in a few words, as far as its plan decides it. */
 
+import { isOperation } from '../../api/operations.ts';
+import type { Experiment } from '../../api/plan.ts';
 import { andList } from '../../base/text/and-list.ts';
-import type { Question } from './question.ts';
+import { plannedQuestion, type Question } from './question.ts';
 
-/** Empty if nothing is ranked. */
-export function questionText(question: Question | undefined): string {
+/** `ranks method by lowest final loss, at the best lr`; empty if nothing is ranked. */
+export function questionText(experiment: Experiment): string {
+  const question = plannedQuestion(experiment);
   if (!question?.candidates.length) return '';
-  const { criterion, progress, candidates, conditions, tuned } = question;
-  const { form, quantity, better } = criterion;
-  const cost = form === 'target' ? ' to the target' : form === 'final' && progress ? ` over ${progress.label}` : '';
+  const { candidates, conditions, tuned } = question;
   return [
-    `ranks ${andList(candidates)} by ${better === 'lower' ? 'lowest' : 'highest'} ${quantity.label}${cost}`,
+    `ranks ${andList(candidates)} by ${criterionText(question, experiment)}`,
     ...(conditions.length > 0 ? [`for each ${andList(conditions)}`] : []),
     ...(tuned.length > 0 ? [`at the best ${andList(tuned)}`] : []),
   ].join(', ');
+}
+
+function criterionText({ criterion, progress }: Question, { run, isTimed }: Experiment): string {
+  const { form, quantity, better } = criterion;
+  const best = better === 'lower' ? 'lowest' : 'highest';
+  const costText = (label: string): string => {
+    if (label === 'wallClock') return isTimed ? 'time' : 'time or steps';
+    return label === 'step' ? 'steps' : label;
+  };
+  if (form === 'target') return `${costText(quantity.label)} to the target`;
+  if (form !== 'final') return `${best} ${quantity.label}`;
+  const cost = progress && costText(progress.label);
+  const isFixedCost = isOperation('train', run) && run.stop.form === cost;
+  // The runs decide whether their costs differ enough for a race.
+  return `${best} final ${quantity.label}${cost && !isFixedCost ? ` or ${cost} to reach it` : ''}`;
 }

@@ -1,10 +1,12 @@
 /** The winner of a comparison and its nearest rival, with the rows that a reason reads. */
 import type { Criterion, RankedCandidate } from '../../api/comparison.ts';
 import type { ExperimentReport } from '../../api/report.ts';
+import type { AxisValue } from '../../api/run.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
+import { shortLabels } from '../../charts/drawing/short-labels.ts';
 import type { Row } from '../../charts/tables/seed-means.ts';
 import { conditionToExplain } from '../explanation/points-to-explain.ts';
-import { placeOfRow, pointName } from '../looks/point-look.ts';
+import { placeOfRow } from '../looks/point-look.ts';
 import { SEED } from '../table/rows.ts';
 
 export interface Side {
@@ -29,13 +31,21 @@ export function duelOf(report: ExperimentReport, points: readonly Row[]): Duel |
   if (!criterion || condition?.winner === undefined || condition.ranking[1].shortfall) return undefined;
   const [winner, rival] = points.map(
     (point, i): Side => ({
-      name: `\`${pointName(report, point, points[1 - i])}\``,
+      name: `\`${condition.ranking[i].name}\``,
       ranked: condition.ranking[i],
       runs: runsOf(report, point),
     }),
   );
   const axes = report.axes.filter(({ name }) => name in condition.at);
-  return { criterion, winner, rival, condition: placeOfRow(points[0], axes) };
+  const values = axes.map(({ name }) => [name, shortValue(report, name, condition.at[name])]);
+  return { criterion, winner, rival, condition: placeOfRow(Object.fromEntries(values), axes) };
+}
+
+/** A label has only the arguments that tell it from the other values of its axis. */
+function shortValue({ rows }: ExperimentReport, axis: string, value: AxisValue): AxisValue {
+  if (typeof value !== 'string') return value;
+  const labels = [...new Set(rows.map((row) => String(row[axis])))];
+  return shortLabels(labels)[labels.indexOf(value)];
 }
 
 /** The rows of all seeds of a point. */

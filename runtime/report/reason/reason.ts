@@ -19,10 +19,12 @@ export function reasonOf(report: ExperimentReport): string | undefined {
     const text = duel && (isTraining ? stepsReason(duel) : linkGapReason(report, duel));
     return text && `${text}${duel.condition && ` (${duel.condition})`}.`;
   }
-  if (!isTraining) return busyShareReason(report, points[0]);
   const { progress, comparison } = report;
-  if (progress.total === (progress.seeds ?? 1)) return timeReason(report) ?? curveReason(report);
-  return comparison?.criteria[0].quantity.unit === 's' ? timeReason(report) : undefined;
+  const isOnlyPoint = progress.total === (progress.seeds ?? 1);
+  const isAboutSpeed = ['s', 'B/s'].includes(comparison?.criteria[0].quantity.unit ?? 's');
+  if (!isOnlyPoint && !isAboutSpeed) return undefined;
+  if (!isTraining) return busyShareReason(report, points[0]);
+  return timeReason(report) ?? (isOnlyPoint ? curveReason(report) : undefined);
 }
 
 /** While runs are missing, the winner can still change. */

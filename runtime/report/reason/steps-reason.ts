@@ -26,9 +26,10 @@ export function stepsReason(duel: Duel): string | undefined {
   const isRankedByRows = ({ ranked, runs }: Side): boolean =>
     ranked.earliest === undefined && Math.abs(Number(ranked.value) / meanOf(runs, label) - 1) < ROUNDING;
   if (!isRankedByRows(winner) || !isRankedByRows(rival) || areEqual(ownSteps, rivalSteps)) {
-    return isCheaper
-      ? `A ${perStep}${unit === 's' ? mainActivity(duel) : ''}`
-      : `${winner.name} needs fewer steps; a ${perStep}`;
+    if (isCheaper) return `A ${perStep}${unit === 's' ? mainActivity(duel) : ''}`;
+    // Equal curves can arrive apart if the cost of a step changes during the run.
+    const [ownEnd, rivalEnd] = [winner, rival].map(({ runs }) => meanOf(runs, criterion.levelOf?.label ?? 'steps'));
+    return ownEnd === rivalEnd ? undefined : `${winner.name} needs fewer steps; a ${perStep}`;
   }
   const counts = [rivalSteps, ownSteps].map((steps) =>
     steps < 100 ? formatNumber(steps, 3) : withCommas(Math.round(steps)),

@@ -46,9 +46,30 @@ experiment sizes "Sizes" { «▸ 24 points»
   vary size = 32 KiB .. big by *2 «▸ 12 values»
   vary alg = [ring, multitree] «▸ 2 values»
   chart line(«x:» size, «y:» time, «series:» alg)
-}
+} «▸ ranks alg by lowest time, for each size»
 `,
     );
+  });
+
+  it('have the criterion of a sweep, as far as its plan decides it', async () => {
+    const questionOf = async (rest: string, rates = 'vary lr = [0.1, 0.2]'): Promise<string | undefined> => {
+      const text = `experiment e {\ntrain quadratic([1]) with m(lr) ${rest}\nvary m = [sgd, adam]\n${rates}\n}`;
+      return /} «▸ ranks m by (.*)»/.exec(await hinted(text))?.[1];
+    };
+    const timed = 'across workers(2, computeTime: 1 s)';
+    const until = 'until loss < 0.1 within 9 steps';
+    for (const [rest, expected] of [
+      ['across workers(2) for 9 steps', 'lowest final loss'],
+      [`${timed} for 9 steps`, 'lowest final loss or time to reach it'],
+      [`${timed} for 9 steps\nminimize loss`, 'lowest final loss'],
+      [`across workers(2) ${until}`, 'steps to the target'],
+      [`${timed} ${until}`, 'time to the target'],
+      [`${timed} ${until}\nminimize bytesUploaded`, 'bytesUploaded to the target'],
+    ])
+      assert.equal(await questionOf(rest), `${expected}, at the best lr`);
+    assert.equal(await questionOf('for 9 steps', 'vary lr = 0.0001 .. 1 by 0.0001'), undefined);
+    setHints({ questions: false });
+    assert.equal(await questionOf('for 9 steps'), undefined);
   });
 
   it('have the bytes that a workload reduces', async () => {
