@@ -94,9 +94,10 @@ describe('test cases', () => {
 
   it('are not ranked', async () => {
     const cases = await reportOf(
-      'train quadratic([c]) with sgd(lr) for n steps',
+      'problem bowl(c: number) {\nstate w = [1]\nloss = c * sum(w ^ 2) / 2\n}',
+      'train bowl(c) with sgd(lr) for n steps',
       'vary (name, c, lr, n) = [("a", 1, 0.1, 5), ("b", 2, 0.2, 10)]',
-      'expect loss > 0 where name == "a"',
+      'expect loss > 0 where name == "a" or name == "b"',
     );
     const equal = await reportOf(...pair, 'expect loss == loss[name: "b"] within 1e-8% where name == "a"');
     assert.equal(cases.answer?.text, '1 of 1 claim holds in 2 test cases.');

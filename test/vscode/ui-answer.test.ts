@@ -84,7 +84,7 @@ describe('the answer in the panel', () => {
       vary alg = [ring, recursiveDoubling]
       vary size = 1 KiB .. 64 MiB by *16
     }`);
-    const winners = part('.placeholder + .chart + .scoreboard strong');
+    const winners = part('.chart + .scoreboard strong');
     assert.equal(await winners.count(), 5);
     await winners.last().click();
     assert.equal(await textOf(part('.scoreboard + .point h2')), 'ring, size = 64 MiB');

@@ -69,7 +69,7 @@ experiment overlapped {
     const panel = own.frameLocator('iframe[title=Results]');
     await panel.locator('.subtitle', { hasText: 'overlapped' }).waitFor();
     await panel.locator('.figures th', { hasText: 'loss' }).first().waitFor();
-    await panel.locator('tbody tr').last().click();
+    await panel.locator('.figures tbody tr').last().click();
     await panel.getByRole('button', { name: 'Timeline' }).click();
     const timeline = panel.getByRole('application', { name: /First steps/ });
     await timeline.click({ position: { x: 180, y: 9 } });

@@ -122,13 +122,13 @@ describe('user interface', () => {
   it('the table has a row for every point, with units', async () => {
     const nPoints = Number.parseInt((await panel.locator('.sentence').textContent()) ?? '', 10);
     assert.ok(nPoints >= 40, `${nPoints} points`);
-    assert.equal(await panel.locator('tbody tr').count(), nPoints);
-    const cells = await panel.locator('tbody tr').first().locator('th, td').allTextContents();
+    assert.equal(await panel.locator('.figures tbody tr').count(), nPoints);
+    const cells = await panel.locator('.figures tbody tr').first().locator('th, td').allTextContents();
     assert.ok(
       cells.some((cell) => /^\d+(\.\d+)? GB\/s$/.test(cell)),
       cells.join(' | '),
     );
-    assert.equal(await panel.locator('thead th').count(), cells.length);
+    assert.equal(await panel.locator('.figures thead th').count(), cells.length);
     assert.match((await panel.locator('td.figure').first().getAttribute('title')) ?? '', /^[\d.e-]+ B\/s$/);
   });
 
@@ -191,7 +191,7 @@ describe('user interface', () => {
   it('keeps its results while it is hidden', async () => {
     await workbench.setTheme('Dark Modern');
     await panel.locator('body.vscode-dark').waitFor();
-    const nRows = await panel.locator('tbody tr').count();
+    const nRows = await panel.locator('.figures tbody tr').count();
     const line = panel.locator('.legend-item').first();
     await line.click();
     // Opened while the panel's group has the focus, another file takes the panel's place.
@@ -199,7 +199,7 @@ describe('user interface', () => {
     await workbench.openFile('getting-started.syncline');
     await page.locator('iframe.webview.ready').waitFor({ state: 'hidden' });
     await page.locator('.tab', { hasText: 'results' }).first().click();
-    await until('the rows are back', async () => (await panel.locator('tbody tr').count()) === nRows);
+    await until('the rows are back', async () => (await panel.locator('.figures tbody tr').count()) === nRows);
     assert.equal(await line.getAttribute('aria-pressed'), 'false');
     await line.click();
   });
@@ -245,7 +245,7 @@ describe('user interface', () => {
     const toast = page.locator('.notification-toast', { hasText: 'Running long' });
     const long = page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
     await long.locator('.badge[data-state="running"]').waitFor();
-    await long.locator('tbody tr').nth(5).waitFor();
+    await long.locator('.figures tbody tr').nth(5).waitFor();
     assert.equal(await toast.count(), 0);
     await workbench.shoot('11-running');
     await workbench.focusTab('torus results');
@@ -254,7 +254,7 @@ describe('user interface', () => {
     await page.locator('.statusbar-item', { hasText: 'long cancelled' }).waitFor();
     await workbench.focusTab('long results');
     await long.locator('.badge[data-state="cancelled"]').waitFor();
-    assert.ok((await long.locator('tbody tr').count()) > 5);
+    assert.ok((await long.locator('.figures tbody tr').count()) > 5);
     await workbench.shoot('12-cancelled');
   });
 

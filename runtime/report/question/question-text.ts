@@ -3,11 +3,15 @@
 import { isOperation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import { andList } from '../../base/text/and-list.ts';
-import { plannedQuestion, type Question } from './question.ts';
+import { createStudy } from '../comparison/study.ts';
+import { collectResults } from '../results/results.ts';
+import { type Question, questionOf } from './question.ts';
+import { hasTestCases } from './test-cases.ts';
 
 /** `ranks method by lowest final loss, at the best lr`; empty if nothing is ranked. */
 export function questionText(experiment: Experiment): string {
-  const question = plannedQuestion(experiment);
+  const study = createStudy(experiment, collectResults(experiment, []));
+  const question = hasTestCases(study) ? undefined : questionOf(study);
   if (!question?.candidates.length) return '';
   const { candidates, conditions, tuned } = question;
   return [
