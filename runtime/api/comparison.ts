@@ -155,6 +155,8 @@ export interface ReportComparison {
   readonly roles: Readonly<Record<string, AxisRole>>;
   /** The axes that compete. If there are none, one ranking orders all points, and it has no winner. */
   readonly candidates: readonly string[];
+  /** `minimize` or `maximize` has chosen the criterion. Absent up to version 0.10.0. */
+  readonly hasGoal?: true;
   /** The first one decides. The others, such as the final loss beside the time, may have other winners. */
   readonly criteria: readonly CriterionRankings[];
   /** The shape of the first criterion, or of the column that the answer describes. Absent up to version 0.9.0, like `effects`. */

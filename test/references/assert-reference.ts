@@ -32,7 +32,7 @@ export function assertReference(name: string, output: string): void {
 function withoutResults(text: string, experiments: readonly string[]): string {
   const sections = text.split(/^(?=experiment )/m).map((section) => {
     const isSensitive = experiments.some((name) => section.startsWith(`experiment ${name}\n`));
-    return isSensitive ? section.replace(/^ +(answer|warning|sentence|holds)\b.*\n/gm, '') : section;
+    return isSensitive ? section.replace(/^ +(answer|warning|sentence|table|holds)\b.*\n/gm, '') : section;
   });
   return sections.join('');
 }

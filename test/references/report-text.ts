@@ -3,6 +3,8 @@ import type { ChartModel, ClaimResult, ExperimentReport } from '../../runtime/ap
 import { sentencesOf } from '../../runtime/base/notes/answer.ts';
 import { measuredText } from '../../runtime/base/units/measured-text.ts';
 import { answerBelow, answerOf } from '../../runtime/charts/drawing/answer.ts';
+import { defaultTable } from '../../runtime/charts/files/summary-latex.ts';
+import { isSummary, type SummaryCell, summaryTable } from '../../runtime/charts/tables/summary-table.ts';
 import { headlineOf } from '../../runtime/report/notes/headline.ts';
 
 export const reportsText = (reports: readonly ExperimentReport[]): string => reports.map(reportText).join('\n');
@@ -21,6 +23,7 @@ function reportText(report: ExperimentReport): string {
     ...labelled('outcome', ...(outcomes ?? [])),
     ...labelled('failure', ...report.failures.map(({ axes, message }) => `${JSON.stringify(axes)} ${message}`)),
     ...report.charts.flatMap((chart) => chartLines(chart, report)),
+    ...tableLines(report),
     ...report.expectations.flatMap(claimLines),
   ];
   return [`experiment ${report.experiment}`, ...indented(lines), ''].join('\n');
@@ -41,6 +44,20 @@ function chartLines(chart: ChartModel, { answer }: ExperimentReport): readonly s
       ...labelled('note', isHeatmap ? undefined : chart.note),
     ]),
   ];
+}
+
+/** The quantity, the layout and the bold cells of the default LaTeX table. */
+function tableLines(report: ExperimentReport): readonly string[] {
+  if (!report.scoreboard || report.charts.some((chart) => isSummary(chart) && !chart.isDefault)) return [];
+  const model = defaultTable(report);
+  const rows = model.summary ? summaryTable(model, model.summary).rows : [];
+  // Tables give more digits than sentences, and these can differ between versions of Node.
+  const cellText = ({ text, isBest }: SummaryCell): string => (isBest ? '*' : /\d/.test(text) ? '-' : text);
+  const [head = [], ...body] = rows.map((row, r) =>
+    row.map((cell, c) => (r > 0 && c > 0 ? cellText(cell) : cell.text)),
+  );
+  const cells = body.map(([name, ...marks]) => `${name}: ${marks.join(' ')}`);
+  return labelled('table', `${model.value.label} by ${head.join(', ')} | ${cells.join(' | ')}`);
 }
 
 function claimLines(claim: ClaimResult): readonly string[] {

@@ -71,6 +71,7 @@ const effect = v.object({
 export const comparisonSchema = v.object({
   roles: valuesByName(v.picklist(AXIS_ROLES)),
   candidates: v.array(v.string()),
+  hasGoal: flag,
   criteria: v.array(criterion),
   trend: v.exactOptional(trend),
   effects: v.exactOptional(v.array(effect)),

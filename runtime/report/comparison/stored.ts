@@ -8,6 +8,7 @@ import type {
   ReportTrend,
   TrendPoint,
 } from '../../api/comparison.ts';
+import { goalsOf } from '../../api/plan.ts';
 import type { AxisValue } from '../../api/run.ts';
 import { axisValueAt } from '../results/results.ts';
 import type { Comparison, Standings } from './compare.ts';
@@ -27,6 +28,7 @@ export function storedComparison({ main, others }: Comparison, study: Study, tre
   return {
     roles: Object.fromEntries(study.lines.flatMap(({ role, axes }) => axes.map(({ name }) => [name, role]))),
     candidates: main.field.candidates,
+    ...(goalsOf(study.planned).length > 0 && { hasGoal: true }),
     criteria: [main, ...others].map((standings) => storedStandings(standings, study)),
     ...(trend && { trend: storedTrend(trend) }),
     ...(effects && { effects }),

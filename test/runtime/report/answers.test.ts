@@ -49,7 +49,7 @@ describe('the note of a table with seeds', () => {
 });
 
 describe('the answer of a chart with one winner', () => {
-  it('gives its lead at the largest x as a factor, and the chart does not repeat it', async () => {
+  it('gives its lead over the runner-up as a factor, and the chart does not repeat it', async () => {
     const report = await reportOf(
       'allreduce size on ring(4, bandwidth: speed) using ring',
       'vary size = [1 MB, 4 MB]',
@@ -64,7 +64,7 @@ describe('the answer of a chart with one winner', () => {
   it('gives plain numbers as they are', async () => {
     const axes = ['vary rate = [0.1, 0.5]', 'vary n = [1, 2]'];
     const { answer } = await reportOf(descent('for n steps'), ...axes, 'chart line(x: n, y: loss, series: rate)');
-    const lead = 'at n = 2, 0.0313 against 0.328 for `rate = 0.1`';
+    const lead = 'at `n = 2`, 0.0313 against 0.328 for `rate = 0.1`';
     assert.equal(answer?.text.split('. ')[0], `\`rate = 0.5\` ends with the lowest loss at every n: ${lead}.`);
   });
 });
@@ -314,7 +314,7 @@ describe('the answer of a collective', () => {
     );
     assert.equal(
       report.answer?.text,
-      '`10 Gbps` has the highest busBandwidth at every size: at 100 MB, by a factor of 10 over `1 Gbps`.',
+      '`10 Gbps` has the highest busBandwidth at every size, by a factor of 10 over `1 Gbps`.',
     );
     assert.deepEqual([report.axes[0].unit, report.rows[3].speed], ['B/s', 1.25e9]);
     assert.ok(namesOf(tableColumns(report).folded).includes('stepsPerPhase'));

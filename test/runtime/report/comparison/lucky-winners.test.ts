@@ -162,7 +162,7 @@ describe('errors that span orders of magnitude', () => {
     assert.ok(beats([1e-17, 0, 4e-17, 2e-18], large));
     assert.ok(
       !beats(
-        large.map((error) => error / 5),
+        large.map((error, i) => error / (5 + i)),
         large,
       ),
     );

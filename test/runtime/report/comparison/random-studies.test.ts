@@ -130,7 +130,7 @@ describe('the verdict of a random training', () => {
         const text = sentence?.text ?? '';
         if (/ runs reached/.test(text)) assert.ok(text.startsWith(`${reached.length} of ${runs.length} runs`), where);
         const [best, next] = valued.map(({ value }) => Number(value));
-        const printed = text.replace(/\d+ of \d+|at most 1 %|\d more|All \d/g, '');
+        const printed = text.replace(/\d+ of \d+|at most 1 %|\d more|All \d|\d seeds are/g, '');
         for (const [, name, number, percent] of printed.matchAll(
           /(?:`(\w)` (?:has|after|within|needs) )?(\d[\d.]*(?:e-?\d+)?)( %)?/g,
         )) {

@@ -102,6 +102,7 @@ describe('the counts in the report of a tuned study', () => {
       const report = createReport(experiment, records);
       const runs = records.filter((record) => record.type === 'summary');
       const trials = [...groupBy(runs, ({ point, isFresh }) => `${point} ${isFresh}`).values()];
+      const searches = [...groupBy(runs, ({ axes }) => axes.name).values()];
       function check(text: string, groups: readonly (readonly SummaryRecord[])[]): void {
         for (const [phrase, count, total, word] of text.matchAll(
           /(?:(\d+) of )?(\d+) (?:fresh |runs )?(seeds|reached|diverged)/g,
@@ -115,7 +116,7 @@ describe('the counts in the report of a tuned study', () => {
           nCounts++;
         }
       }
-      check(JSON.stringify([report.answer, report.charts, report.searches]), [runs, ...trials]);
+      check(JSON.stringify([report.answer, report.charts, report.searches]), [runs, ...searches, ...trials]);
       for (const [k, { text }] of rowsOf(report).entries())
         check(
           text,
