@@ -171,11 +171,13 @@ Examples:
 
 const PREDICTIONS = `
 Each test sample has its row in the data file, its label and the prediction; classes also have probabilities.
+The table of --on needs the feature columns of the training table, in any order. Labels are optional.
 
 ${REPEATED_RUN}
 
 Examples:
-  $ syncline predictions templates/bgmd.syncline --point 1 > predictions.csv`;
+  $ syncline predictions templates/bgmd.syncline --point 1 > predictions.csv
+  $ syncline predictions templates/bgmd.syncline --point 1 --on templates/grains.csv`;
 
 const SCHEDULE = `
 Steps, ranks and chunks are numbered from 0. A transfer reduces or copies one or more chunks. The schedule is

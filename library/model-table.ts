@@ -9,23 +9,26 @@ import {
   type TrainingSource,
   tableOfRun,
 } from '../driver/model-tables.ts';
-import type { ModelTableName } from '../runtime/api/trained-model.ts';
+import { readNewRows } from '../driver/read-new-rows.ts';
+import type { ModelTableName, NewRowsFile } from '../runtime/api/trained-model.ts';
 import { csvText } from '../runtime/base/files/csv-text.ts';
+import { dataText } from '../runtime/base/text/data-text.ts';
 import { expectWhole, inCall, opened } from './arguments.ts';
 import { onOutput } from './session.ts';
 import { SynclineError } from './syncline-error.ts';
-import type { Report, RunTable, Source, TableOptions } from './types.ts';
+import type { PredictionOptions, Report, RunTable, Source } from './types.ts';
 
 export async function modelTable(
   table: ModelTableName,
   source: Source | Report,
-  options: TableOptions,
+  options: PredictionOptions,
 ): Promise<RunTable> {
   const { experiment, point, seed, onProgress, cwd = process.cwd(), signal = new AbortController().signal } = options;
   signal.throwIfAborted();
   expectWhole('seed', seed, 0);
   expectWhole('point', point, 0);
-  const request = { table, point, seed, onOutput, onProgress };
+  const on = options.on === undefined ? undefined : await newRows(options.on, cwd);
+  const request = { table, on, point, seed, onOutput, onProgress };
 
   async function tableOf(training: TrainingSource, environment: Environment): Promise<RunTable> {
     const found = await tableOfRun(training, request, environment).catch((error: unknown) => {
@@ -58,4 +61,14 @@ export async function modelTable(
     const chosen = chooseTraining(planned.plan.experiments, experiment, file);
     return tableOf(await plannedTraining(planned, chosen, request, environment), environment);
   });
+}
+
+async function newRows(on: NonNullable<PredictionOptions['on']>, cwd: string): Promise<NewRowsFile> {
+  if (typeof on === 'string') {
+    return readNewRows(on, cwd).catch((error: Error) => {
+      throw new SynclineError(error.message);
+    });
+  }
+  if (typeof on?.text !== 'string') throw new SynclineError('`on` takes the path of a table, or `{ text }`');
+  return { name: 'the new rows', content: dataText(on.text) };
 }

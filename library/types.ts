@@ -121,6 +121,11 @@ export interface TableOptions extends CheckOptions, Pick<RunOptions, 'signal'> {
   onProgress?(progress: { readonly done: number; readonly total: number }): void;
 }
 
+export interface PredictionOptions extends TableOptions {
+  /** The path or the text of a table whose rows are predicted instead of the test samples. They need no labels. */
+  readonly on?: string | { readonly text: string };
+}
+
 /** A table of the final model of one run. */
 export interface RunTable {
   /** The values of the axes, and `seed`. */

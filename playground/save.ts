@@ -3,13 +3,21 @@
 import { askOfPoint } from '../browser/ask-workers.ts';
 import type { PointQuestion } from '../browser/tasks.ts';
 import { chartFileName, dataFileName } from '../client/panel/file-name.ts';
-import { MODEL_FORMATS, MODEL_PROMPT, modelCsv, rowAt, UNFINISHED_RUN } from '../client/panel/model-formats.ts';
+import {
+  MODEL_FORMATS,
+  MODEL_PROMPT,
+  modelCsv,
+  newRowsFile,
+  rowAt,
+  UNFINISHED_RUN,
+} from '../client/panel/model-formats.ts';
 import type { ShownCharts } from '../client/panel/page-charts.ts';
 import { POINT_FORMATS } from '../client/panel/point-formats.ts';
 import { defaultsOf } from '../runtime/api/descriptor.ts';
 import type { ExporterDescriptor } from '../runtime/api/exporter.ts';
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { ExperimentReport } from '../runtime/api/report.ts';
+import type { ModelTable } from '../runtime/api/trained-model.ts';
 import { withoutEarlierRun } from '../runtime/charts/drawing/without-earlier-run.ts';
 import { choicesToSave, widthsOf } from '../runtime/charts/files/chart-formats.ts';
 import { markUnfinished } from '../runtime/charts/files/mark-unfinished.ts';
@@ -57,17 +65,40 @@ export async function askToSaveModel(
 ): Promise<void> {
   const recorded = rowAt(report, axes);
   if (!recorded) return alert(UNFINISHED_RUN);
-  const formats = MODEL_FORMATS.map(({ table, label, detail }) => ({ table, name: label, summary: detail }));
-  const table = (await choose(MODEL_PROMPT, formats))?.table;
-  if (!table) return;
+  const formats = MODEL_FORMATS.map((one) => ({ ...one, name: one.label, summary: one.detail }));
+  const { table, needsRows } = (await choose(MODEL_PROMPT, formats)) ?? {};
+  const file = needsRows && (await askForFile());
+  if (!table || (needsRows && !file)) return;
+  const on =
+    file &&
+    (await newRowsFile(
+      file.name,
+      file.arrayBuffer().then((buffer) => new Uint8Array(buffer)),
+    ));
+  if (on && 'problem' in on) return alert(on.problem);
   const answer = await withProgress(`Repeating a run of ${experiment.name}`, (signal, show) =>
-    askOfPoint(startWorker, experiment, { axes, model: { table, recorded } }, signal, ({ done, total }) =>
-      show(done / total),
+    askOfPoint(
+      startWorker,
+      experiment,
+      { axes, model: { table, recorded, ...(on && { on }) } },
+      signal,
+      ({ done, total }) => show(done / total),
     ),
   );
   if (!answer) return;
-  if ('problem' in answer) alert(answer.problem);
-  else download(modelCsv(JSON.parse(answer.text)), dataFileName(`${experiment.name}-${table}`, 'csv'));
+  if ('problem' in answer) return alert(answer.problem);
+  const model = JSON.parse(answer.text) as ModelTable;
+  download(modelCsv(model), dataFileName(`${experiment.name}-${table}`, 'csv'));
+  if (on && model.notes.length > 0) alert(model.notes.join('\n'));
+}
+
+/** `undefined` if the user cancels. */
+function askForFile(): Promise<File | undefined> {
+  const input = Object.assign(document.createElement('input'), { type: 'file' });
+  return new Promise((resolve) => {
+    for (const event of ['change', 'cancel']) input.addEventListener(event, () => resolve(input.files?.[0]));
+    input.click();
+  });
 }
 
 async function saveData(exporter: ExporterDescriptor, { report, source, experiment, shown }: SaveRequest) {

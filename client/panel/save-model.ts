@@ -4,7 +4,7 @@ import type { ModelTable, ModelTableName } from '../../runtime/api/trained-model
 import type { Results } from '../runs/results.ts';
 import type { AskOfPoint, PlaceOfPoint } from './ask-of-point.ts';
 import { dataFileName } from './file-name.ts';
-import { MODEL_FORMATS, MODEL_PROMPT, modelCsv, rowAt, UNFINISHED_RUN } from './model-formats.ts';
+import { MODEL_FORMATS, MODEL_PROMPT, modelCsv, newRowsFile, rowAt, UNFINISHED_RUN } from './model-formats.ts';
 import { choosePoint } from './save-point.ts';
 import { askForFile, say, write } from './save-results.ts';
 
@@ -12,6 +12,8 @@ import { askForFile, say, write } from './save-results.ts';
 export interface ModelToSave {
   readonly axes?: PlaceOfPoint;
   readonly table?: ModelTableName;
+  /** For predictions: a table of new rows. */
+  readonly on?: vscode.Uri;
   readonly target?: vscode.Uri;
 }
 
@@ -22,20 +24,29 @@ export async function saveModel(
   given: ModelToSave,
 ): Promise<vscode.Uri | undefined> {
   const choice = { placeHolder: MODEL_PROMPT, ignoreFocusOut: true };
-  const table = given.table ?? (await vscode.window.showQuickPick(MODEL_FORMATS, choice))?.table;
+  const format = given.table ? undefined : await vscode.window.showQuickPick(MODEL_FORMATS, choice);
+  const table = given.table ?? format?.table;
   const axes = table && (given.axes ?? (await choosePoint(results)));
   if (!table || !axes) return undefined;
   const { uri, experiment } = results;
   const recorded = rowAt(results.view().report, axes);
   if (!recorded) return say(UNFINISHED_RUN);
+  const source = given.on ?? (format?.needsRows && (await askForRows(results)));
+  if (format?.needsRows && !source) return undefined;
+  const on = source && (await newRowsFile(source.path.replace(/.*\//, ''), vscode.workspace.fs.readFile(source)));
+  if (on && 'problem' in on) return say(withoutMarkup(`Nothing was saved: ${on.problem}`));
   const answer = await vscode.window.withProgress(
     { location: vscode.ProgressLocation.Notification, title: `Repeating a run of ${experiment}`, cancellable: true },
     async (progress, token) => {
       let shown = 0;
-      const found = await ask({ uri, experiment, axes, model: { table, recorded } }, token, ({ done }) => {
-        progress.report({ message: `${done} %`, increment: Math.max(0, done - shown) });
-        shown = Math.max(shown, done);
-      });
+      const found = await ask(
+        { uri, experiment, axes, model: { table, recorded, ...(on && { on }) } },
+        token,
+        ({ done }) => {
+          progress.report({ message: `${done} %`, increment: Math.max(0, done - shown) });
+          shown = Math.max(shown, done);
+        },
+      );
       return token.isCancellationRequested ? undefined : found;
     },
   );
@@ -46,6 +57,16 @@ export async function saveModel(
   const file = given.target ?? (await askForFile(results, name, { CSV: ['csv'] }));
   const notes = model.notes.map((note) => ` Note: ${note}.`).join('');
   return write(new TextEncoder().encode(modelCsv(model)), file, withoutMarkup(notes));
+}
+
+async function askForRows({ uri }: Results): Promise<vscode.Uri | undefined> {
+  const defaultUri = vscode.Uri.joinPath(vscode.Uri.parse(String(uri)), '..');
+  const chosen = await vscode.window.showOpenDialog({
+    title: 'Table with the rows to predict',
+    openLabel: 'Predict',
+    defaultUri,
+  });
+  return chosen?.[0];
 }
 
 /** Notifications show backticks as they are, and would turn a class such as `[a](b)` into a link. */

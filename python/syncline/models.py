@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import operator
+import os
 from typing import Any, Dict, Mapping, Optional, Union
 
 import pandas as pd
 
-from .arguments import Plugins, options_of
+from .arguments import PathOrText, Plugins, options_of
 from .attachment import Attachment
 from .errors import SynclineError
 from .process import LIBRARY
@@ -43,14 +44,26 @@ def predictions(
     source: Runs,
     experiment: Optional[str] = None,
     *,
+    on: Union[PathOrText, pd.DataFrame, None] = None,
     point: Optional[int] = None,
     seed: Optional[int] = None,
     set: Optional[Mapping[str, Any]] = None,
     plugins: Plugins = (),
     **values: Any,
 ) -> pd.DataFrame:
-    """Returns the row in the data file, the label and the prediction of each test sample; see `weights`."""
-    return _table("predictions", source, experiment, point, options_of({**values, **(set or {})}, plugins, seed))
+    """Returns the row in the data file, the label and the prediction of each test sample; see `weights`.
+
+    `on` is the path of a table, or a data frame, whose rows are predicted instead. It needs the feature columns of the
+    training table, and no labels. Its first sample is row 2, below the header.
+    """
+    options = options_of({**values, **(set or {})}, plugins, seed)
+    if isinstance(on, pd.DataFrame):
+        options["on"] = {"text": on.to_csv(index=False)}
+    elif isinstance(on, (str, os.PathLike)):
+        options["on"] = os.path.abspath(on)
+    elif on is not None:
+        raise SynclineError(f"`on` takes a path or a data frame, found {type(on).__name__}")
+    return _table("predictions", source, experiment, point, options)
 
 
 def standardization(

@@ -120,12 +120,12 @@ function bodyValues(experiment: Experiment, asked: PointQuestion['axes'], kind: 
   return { axes, histories: isOperation('train', spec) ? valueHistories(createPointRunner(catalog), spec) : [] };
 }
 
-/** The first point with these axis values. @throws PointError */
+/** The first point with these axis values. `null` matches any value, as for an axis that a trial does not use. @throws PointError */
 export function specAt(experiment: Experiment, axes: PointQuestion['axes']): RunSpec {
   const expansion = createExpansion(experiment.search ? triedAt(experiment, axes) : experiment);
   const index = Array.from({ length: expansion.nPoints }, (_, i) => i).find((i) => {
     return Object.entries(expansion.axesAt(i)).every(
-      ([name, value]) => !Object.hasOwn(axes, name) || axes[name] === value,
+      ([name, value]) => !Object.hasOwn(axes, name) || axes[name] === null || axes[name] === value,
     );
   });
   if (index === undefined) throw new PointError('the run has no such point');

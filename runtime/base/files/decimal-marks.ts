@@ -4,10 +4,10 @@ import { type DecimalMark, marksIn, numberIn } from './table-numbers.ts';
 import type { Points } from './table-points.ts';
 
 /**
- * The decimal mark of each column.
+ * The decimal mark of each column. `fallback` applies if no number of the table shows it.
  * @throws FileError if it is ambiguous and the values would differ.
  */
-export function decimalMarks({ rows, isNumeric }: Points, delimiter: string): DecimalMark[] {
+export function decimalMarks({ rows, isNumeric }: Points, delimiter: string, fallback?: DecimalMark): DecimalMark[] {
   const digits = isNumeric.map((numeric, column) =>
     numeric ? rows.flatMap(({ figures }) => figures[column]?.digits ?? []) : [],
   );
@@ -22,6 +22,7 @@ export function decimalMarks({ rows, isNumeric }: Points, delimiter: string): De
     }
     if (point !== undefined || comma !== undefined) return point !== undefined ? '.' : ',';
     if (points !== commas) return points ? '.' : ',';
+    if (fallback) return fallback;
     const grouped = delimiter === ';' && digits[column].find((one) => /^[-+]?\d+\.\d{3}$/.test(one));
     if (grouped)
       throw doubt(

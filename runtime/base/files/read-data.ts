@@ -90,6 +90,11 @@ export async function contentOf(
   return undecodedText(bytes);
 }
 
+/** The value that a table with these bytes has as the file of a data set. @throws TextError */
+export async function tableContent(bytes: Uint8Array, uri: string): Promise<string> {
+  return (await contentOf(bytes, uri, { isLarge: true })) as string;
+}
+
 /** SHA-256 of the bytes of a file, or of a text in UTF-8, in hexadecimal digits. */
 export async function hashOf(source: Source): Promise<string> {
   const bytes = typeof source === 'string' ? new TextEncoder().encode(source) : source;

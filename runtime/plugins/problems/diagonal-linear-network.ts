@@ -17,6 +17,7 @@ import {
   workOnSamples,
 } from '../../training/index.ts';
 import { curvaturesAt, logDeterminantAt, traceAt } from './diagonal-linear-network/curvatures.ts';
+import { constantScores } from './shared/test-scores.ts';
 
 /**
  * Maximum number of samples for which curvatures are computed, which takes an eigenvalue decomposition of this size per
@@ -142,6 +143,7 @@ the sparse weights, without noise they do not.`,
       dimension: 2 * d,
       labels: { nClasses: null },
       data: train,
+      constantScores: constantScores(train, test),
       model: () => ({
         data,
         inputLayers: ['u', 'v'],

@@ -29,7 +29,7 @@ export function showsSeed(experiment: Experiment): boolean {
 /** The column with the algorithm that ran, if the given one chooses between several. */
 const CHOSEN = 'chosen';
 
-export function chosenColumn(
+function chosenColumn(
   { finished }: Results,
   experiment: Experiment,
 ): { readonly name: string; readonly unit: string }[] {
@@ -38,7 +38,7 @@ export function chosenColumn(
 }
 
 /** The last column, if a training run is incomplete. */
-export function outcomeColumn(results: Results, experiment: Experiment): ReportColumn[] {
+function outcomeColumn(results: Results, experiment: Experiment): ReportColumn[] {
   const isTaken = takenNames(experiment).has(OUTCOME) || experiment.metrics.some(({ name }) => name === OUTCOME);
   const isNeeded =
     isOperation('train', experiment.run) && results.finished.some((run) => run && isIncomplete(results.outcomeOf(run)));
@@ -48,6 +48,14 @@ export function outcomeColumn(results: Results, experiment: Experiment): ReportC
 /** Metrics and columns; metrics are hidden by axes and columns of the same name. */
 export function figuresOf(experiment: Experiment): { readonly name: string; readonly unit: string }[] {
   return [...shownMetrics(experiment), ...experiment.columns].map(({ name, unit }) => ({ name, unit }));
+}
+
+/** The columns after the axes and the seed. Added metrics come last, so that no column of an older CSV file moves. */
+export function resultColumns(results: Results, experiment: Experiment): ReportColumn[] {
+  const all = [...chosenColumn(results, experiment), ...figuresOf(experiment), ...outcomeColumn(results, experiment)];
+  const taken = takenNames(experiment);
+  const added = all.filter(({ name }) => experiment.addedMetrics?.includes(name) && !taken.has(name));
+  return [...all.filter((column) => !added.includes(column)), ...added];
 }
 
 /** Rows in grid order, repeats by seed; only for successful runs. */
@@ -68,14 +76,7 @@ export function rowsOfResults(
     if (!readsOtherRuns(resolved)) return { name, expr: resolved, scopeAt: results.rawScopeAt };
     return { name, expr: ofSeeds.convert(resolved), scopeAt: ofSeeds.scopeAt };
   });
-  const names = [
-    ...axes,
-    ...(hasSeed ? [SEED] : []),
-    ...chosen,
-    ...metrics,
-    ...experiment.columns.map(({ name }) => name),
-    ...outcome,
-  ];
+  const names = [...axes, ...(hasSeed ? [SEED] : []), ...resultColumns(results, experiment).map(({ name }) => name)];
   // Rows are copies of an empty one: adding a dozen keys one by one takes twenty times as long.
   const empty: Row = Object.fromEntries(names.map((name) => [name, null]));
   const rows: Row[] = [];

@@ -57,7 +57,7 @@ export function readAmounts(column: TableColumn, table: Table, delimiter: string
 const POINT: DecimalMark = '.';
 const COMMA: DecimalMark = ',';
 
-const symbolOf = ({ currency, measure, unit }: Amount): string =>
+export const symbolOf = ({ currency, measure, unit }: Amount): string =>
   currency ?? measure?.replace(/^(year|yr|month|day|lb)$/, '$1s') ?? unit;
 
 /** Cells with a value, from all parts of a column. */

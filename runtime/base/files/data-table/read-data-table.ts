@@ -7,7 +7,7 @@ import { FileError } from '../file-error.ts';
 import { lengthOf, parseRows, sheetRows, type TableRow } from '../parse-rows.ts';
 import { readByRules, type Table, type TableColumn, type TableRules } from '../read-table.ts';
 import { normalizedLines, withHashRows } from '../table-layout.ts';
-import { numberCellIn } from '../table-numbers.ts';
+import { type DecimalMark, numberCellIn } from '../table-numbers.ts';
 import { headingIn, inBaseUnits } from '../table-units.ts';
 import { type AmountReading, readAmounts } from './amount-column.ts';
 import { commentRowsIn } from './comment-rows.ts';
@@ -22,9 +22,16 @@ export interface DataTableOptions extends PreviewOptions {
   readonly header?: boolean;
   /** Words and numbers that are read as empty cells. */
   readonly missing?: readonly string[];
+  /** Applies if no number of the table shows its decimal mark. By default, the separator decides. */
+  readonly decimalMark?: DecimalMark;
 }
 
 export interface DataTable extends Table {
+  /** A blank stands for any white space. */
+  readonly separator: string;
+  readonly hasHeader: boolean;
+  /** The number of fields in a row, including ignored columns. */
+  readonly width: number;
   /** Present if the first row could be the header or a sample. */
   readonly guess?: HeaderGuess;
   /** Sentences about skipped parts that hold no data, such as titles. */
@@ -55,7 +62,7 @@ export function createDataTableReader(
     const header = findHeader(preview, options.header, names);
     const key = `${header.start} ${header.line}`;
     try {
-      const table = byStart.get(key) ?? tableBelow(header, text, preview, marks);
+      const table = byStart.get(key) ?? tableBelow(header, text, preview, marks, options.decimalMark);
       if (table instanceof FileError) throw table;
       byStart.set(key, table);
       return { ...table, guess: header.guess };
@@ -66,7 +73,13 @@ export function createDataTableReader(
   };
 }
 
-function tableBelow(header: Header, text: string, preview: Preview, marks: ReadonlySet<string>): DataTable {
+function tableBelow(
+  header: Header,
+  text: string,
+  preview: Preview,
+  marks: ReadonlySet<string>,
+  decimalMark?: DecimalMark,
+): DataTable {
   const { delimiter } = preview;
   const { start, head, line, units, annotations = [] } = header;
   const skipped = preview.rows.filter((row) => row.line < start);
@@ -95,6 +108,7 @@ function tableBelow(header: Header, text: string, preview: Preview, marks: Reado
     pointsIn: (layout, notes) => sampleRows(layout, preview, marks, notes),
     headingIn: (name) => ({ ...headingIn(name), unknownUnit: undefined }),
     equalNames: 'all are read',
+    decimalMark,
   };
   const table = readByRules(text, rules);
   const { disabled, ambiguous } = commentRows;
@@ -118,6 +132,9 @@ function tableBelow(header: Header, text: string, preview: Preview, marks: Reado
   const samples = withoutSummaries({ ...table, columns, notes: [...table.notes, ...notes] }, delimiter);
   return {
     ...samples,
+    separator: delimiter,
+    hasHeader: line >= start,
+    width: head.length,
     remarks,
     sheetRows: () => sheetRows(samples.lines, continuedLines),
     amountsOf: createAmountReader(samples, delimiter, marks),

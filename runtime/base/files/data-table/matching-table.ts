@@ -1,0 +1,103 @@
+/**
+ * Reads a further table with the columns of a training table. It can have a single row, so the training table decides
+ * what would otherwise be guessed: the header, the types of the columns, and ambiguous decimal marks.
+ */
+import { FileError } from '../file-error.ts';
+import type { TableColumn } from '../read-table.ts';
+import { createNumberMatcher, decimalMarkOf, type MatchedNumbers } from './matching-numbers.ts';
+import { createDataTableReader, type DataTable } from './read-data-table.ts';
+
+export interface TrainingColumns {
+  readonly table: DataTable;
+  readonly required: readonly TableColumn[];
+  /** A column that the further table may lack. */
+  readonly optional?: TableColumn;
+  /** Words and numbers that are read as empty cells. */
+  readonly missing?: readonly string[];
+}
+
+/** The functions take columns of the training table. */
+export interface MatchingTable {
+  readonly table: DataTable;
+  /** `undefined` if the table lacks the column. */
+  cellsOf(column: TableColumn): readonly string[] | undefined;
+  /** In the units of the training column. @throws FileError if the units cannot be compared. */
+  numbersOf(column: TableColumn): MatchedNumbers;
+}
+
+type Matches = ReadonlyMap<TableColumn, TableColumn>;
+
+/** `undefined` is the reader's guess. */
+const SEPARATORS = [undefined, ',', ';', '\t', '|'];
+
+/** Columns are matched by name, or by position if the training table has no header. @throws FileError */
+export function readMatchingTable(text: string, training: TrainingColumns): MatchingTable {
+  const { table: first, required, missing } = training;
+  const options = {
+    header: first.hasHeader,
+    missing,
+    allowsOneColumn: required.length === 1,
+    decimalMark: decimalMarkOf(first),
+  };
+  const errors = new Map<string | undefined, FileError>();
+  for (const separator of new Set([first.separator, ...SEPARATORS])) {
+    try {
+      const table = createDataTableReader(text, { ...options, separator })(required.map(({ header }) => header));
+      const matches = (first.hasHeader ? matchByName : matchByPosition)(table, training);
+      return {
+        table,
+        cellsOf: (column) => matches.get(column)?.cells,
+        numbersOf: createNumberMatcher(first, table, matches),
+      };
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      errors.set(separator, error);
+      // A single column is probably a table that lacks the others.
+      options.allowsOneColumn = true;
+    }
+  }
+  throw errors.get(undefined);
+}
+
+/** From the strictest to the loosest. */
+const NAME_TESTS: readonly ((a: TableColumn, b: TableColumn) => boolean)[] = [
+  (a, b) => a.header === b.header,
+  (a, b) => a.header.toLowerCase() === b.header.toLowerCase(),
+];
+
+function matchByName({ columns }: DataTable, { table, required, optional }: TrainingColumns): Matches {
+  const matches = new Map<TableColumn, TableColumn>();
+  const free = [...columns];
+  for (const isSame of NAME_TESTS) {
+    for (const column of table.columns.filter((one) => !matches.has(one))) {
+      const index = free.findIndex((other) => isSame(column, other));
+      if (index >= 0) matches.set(column, free.splice(index, 1)[0]);
+    }
+  }
+  const absent = required.filter((column) => !matches.has(column));
+  if (absent.length === 0) return new Map([...matches].filter(([one]) => one === optional || required.includes(one)));
+  const subject = absent.length === 1 ? 'the column' : 'the columns';
+  throw new FileError(1, `expected ${subject} ${namesOf(absent)} of the training table, found ${namesOf(columns)}`);
+}
+
+const MAX_NAMES = 8;
+
+function namesOf(columns: readonly TableColumn[]): string {
+  const names = columns.slice(0, MAX_NAMES).map(({ header }) => `\`${header}\``);
+  return names.join(', ') + (columns.length > MAX_NAMES ? ` and ${columns.length - MAX_NAMES} more` : '');
+}
+
+/** The columns are named by their position, and those without values are absent. */
+function matchByPosition({ columns, width }: DataTable, { table, required, optional }: TrainingColumns): Matches {
+  const lacksOptional = optional !== undefined && width === table.width - 1;
+  if (width !== table.width && !lacksOptional)
+    throw new FileError(1, `expected ${table.width} columns as in the training table, found ${width}`);
+  const matches = new Map<TableColumn, TableColumn>();
+  for (const column of optional && !lacksOptional ? [...required, optional] : required) {
+    const position = Number(column.header);
+    const header = String(lacksOptional && position > Number(optional.header) ? position - 1 : position);
+    const match = columns.find((other) => other.header === header);
+    matches.set(column, match ?? { name: header, header, cells: columns[0].cells.map(() => '') });
+  }
+  return matches;
+}

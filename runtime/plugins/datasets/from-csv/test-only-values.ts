@@ -1,0 +1,42 @@
+/** Finds categories that the split hides from training, as when a table of working days has every Friday as a test row. */
+import type { Finding } from '../../../api/issue.ts';
+import type { TableColumn } from '../../../base/index.ts';
+import type { Samples } from './samples.ts';
+
+/** `isTest` is by sample. One warning names the most frequent such value. */
+export function testOnlyWarnings({ inputs, rows }: Samples, isTest: readonly boolean[]): Finding[] {
+  const train = rows.filter((_, index) => !isTest[index]);
+  const test = rows.filter((_, index) => isTest[index]);
+  const [first] = inputs.flatMap((column) => testOnlyValues(column, train, test)).sort((a, b) => b.count - a.count);
+  if (!first || first.count < 2) return [];
+  const { header, cell, count } = first;
+  return [
+    {
+      code: 'dataset/test-only',
+      severity: 'warning',
+      message: `all ${count} rows with ${cell === '' ? 'an empty cell' : `\`${cell}\``} in the column \`${header}\` are test samples, so the model cannot learn this category`,
+      hint: 'choose another `judged`, shuffle the rows, or name a table of test samples in `test`',
+      param: 'file',
+    },
+  ];
+}
+
+interface ValueCount {
+  readonly header: string;
+  readonly cell: string;
+  readonly count: number;
+}
+
+/** Numbers only count if they are constant in training, as an indicator then is. */
+function testOnlyValues(column: TableColumn, train: readonly number[], test: readonly number[]): ValueCount[] {
+  const { header, numbers } = column;
+  if (numbers && train.some((row) => numbers[row] !== numbers[train[0]])) return [];
+  const values = numbers ?? column.cells;
+  const trained = new Set([undefined, ...train.map((row) => values[row])]);
+  const counts = new Map<string, number>();
+  for (const row of test.filter((one) => !trained.has(values[one]))) {
+    const cell = column.cells[row];
+    counts.set(cell, (counts.get(cell) ?? 0) + 1);
+  }
+  return [...counts].map(([cell, count]) => ({ header, cell, count }));
+}

@@ -1,0 +1,75 @@
+/** The test samples of the `test` argument. */
+import type { Dataset } from '../../../api/oracles.ts';
+import { FileError, type TableColumn } from '../../../base/index.ts';
+import type { SplitChoice } from './choice.ts';
+import { createTableEncoder, type TableEncoder } from './encode-table.ts';
+import { type Samples, samplesIn } from './samples.ts';
+
+export interface TestTable {
+  readonly samples: Dataset;
+  /** The row of each sample in a spreadsheet. */
+  readonly rows: readonly number[];
+  /** Before standardization. */
+  readonly labels: readonly number[];
+  readonly notes: readonly string[];
+}
+
+/** Newest first, because the editor asks after each key press, and every run asks too. */
+const recent = new WeakMap<Samples, readonly { readonly file: string; readonly table: TestTable }[]>();
+const MAX_CACHED = 4;
+
+/** `undefined` without the argument. @throws FileError */
+export function testTableIn(choice: SplitChoice): TestTable | undefined {
+  const { test: file } = choice;
+  if (typeof file !== 'string') return undefined;
+  const training = samplesIn(choice);
+  const known = recent.get(training) ?? [];
+  const entry = known.find((one) => one.file === file) ?? {
+    file,
+    table: read(createTableEncoder(choice, file, 'test'), training),
+  };
+  recent.set(training, [entry, ...known.filter((one) => one !== entry)].slice(0, MAX_CACHED));
+  return entry.table;
+}
+
+function read(encoder: TableEncoder, training: Samples): TestTable {
+  const { table, notes } = encoder;
+  const { all, target, clients, labelScaling: { center, scale } = { center: 0, scale: 1 } } = training;
+  const found = target ? encoder.labels() : table.lines.map(() => 0);
+  const unknown = all.nClasses === null ? -1 : found.findIndex((label) => typeof label === 'string');
+  if (unknown >= 0) {
+    const message = `expected a class of the training table, found \`${found[unknown]}\``;
+    throw new FileError(table.lines[unknown], message, 'correct the label, or add samples of it to the training table');
+  }
+  const rows = [...found.keys()].filter((row) => typeof found[row] === 'number');
+  if (rows.length === 0) {
+    const hint = '`syncline predictions --on FILE` predicts rows without labels';
+    throw new FileError(1, `expected rows with a value of \`${target?.name}\`, found none`, hint);
+  }
+  const nIgnored = table.nRows - rows.length;
+  if (nIgnored > 0)
+    notes.push(
+      `${nIgnored === 1 ? '1 row has' : `${nIgnored} rows have`} no \`${target?.name}\` and cannot be used for testing`,
+    );
+  const labels = rows.map((row) => Number(found[row]));
+  const samples = encoder.samples(
+    rows,
+    Float64Array.from(labels, (label) => (label - center) / scale),
+  );
+  const sheetRows = table.sheetRows();
+  return {
+    samples: clients ? { ...samples, clients: clientsOf(encoder, clients, rows, training) } : samples,
+    rows: rows.map((row) => sheetRows[row]),
+    labels,
+    notes,
+  };
+}
+
+/** Clients keep their numbers, and new ones get the next. */
+function clientsOf(encoder: TableEncoder, column: TableColumn, rows: readonly number[], training: Samples): Int32Array {
+  const numbers = column.numbers && encoder.numbersOf(column).numbers;
+  const ids = rows.map((row) => numbers?.[row] ?? encoder.cellsOf(column)?.[row]);
+  const trained = training.rows.map((row) => column.numbers?.[row] ?? column.cells[row]);
+  const places = new Map([...new Set([...trained, ...ids])].map((id, place) => [id, place]));
+  return Int32Array.from(ids, (id) => places.get(id) ?? 0);
+}
