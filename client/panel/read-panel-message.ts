@@ -102,6 +102,7 @@ const schema = v.variant('type', [
       v.array(
         v.strictObject({
           edits: v.pipe(v.array(settingEdit), v.nonEmpty()),
+          removesTask: v.exactOptional(v.literal(true)),
           source: v.exactOptional(v.strictObject(sourceLine)),
         }),
       ),

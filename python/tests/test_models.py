@@ -39,6 +39,15 @@ class Models(unittest.TestCase):
         pd.testing.assert_frame_equal(weights, self.of_file)
         self.assertEqual(weights.attrs["axes"], {"lr": 0.5, "seed": 5})
 
+    def test_predict_new_rows_of_a_frame_or_a_file(self) -> None:
+        rows = pd.DataFrame({"b": [-3.125, 0.5], "a": [40, 61]})
+        expected = rows.assign(intercept=1)[self.of_file.name].to_numpy() @ self.of_file.coefficient.to_numpy()
+        np.testing.assert_allclose(syncline.predictions(self.runs, point=1, on=rows).prediction, expected)
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, "new.csv.gz")
+            rows.to_csv(file, sep=";", decimal=",")
+            np.testing.assert_allclose(syncline.predictions(self.runs, point=1, on=file).prediction, expected)
+
     def test_take_a_single_row(self) -> None:
         features = syncline.standardization(self.runs.iloc[1])
         np.testing.assert_allclose(features.scale, self.table[["a", "b"]].std(ddof=0))

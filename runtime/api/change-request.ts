@@ -13,7 +13,7 @@ export const LOCATE_REQUEST = 'syncline/locateChanges';
 
 export interface ChangesOfPoint extends Pick<TrainingExplanation, 'trainingId' | 'ownSeeds'> {
   readonly axes: PointQuestion['axes'];
-  readonly changes: readonly Pick<TrainingChange, 'edits' | 'source'>[];
+  readonly changes: readonly Pick<TrainingChange, 'edits' | 'source' | 'removesTask'>[];
 }
 
 /** The text may have been edited since the run. */

@@ -42,6 +42,21 @@ describe('syncline weights and predictions', () => {
     }),
   );
 
+  itLong('predict new rows with a trial that ignores a searched axis', () => {
+    const lines = 'vary rule = [sgd(0.3), momentum(0.1, m)]\n search m = [0.1, 0.2]\n minimize loss';
+    const files = {
+      ...FILES,
+      'new.csv': 'note;=size\nx;2,5',
+      'b.syncline': `experiment e {\n train ${PROBLEM} with rule for 200 steps\n ${lines}\n}`,
+    };
+    return inFolder(files, async ({ call }) => {
+      const { stdout, stderr } = await call(['predictions', 'b.syncline', '--point', '0', '--on', 'new.csv']);
+      assert.match(stderr, /rule = sgd, seed/);
+      assert.equal(Number(/^2,,(.*)$/m.exec(stdout)?.[1]).toFixed(6), '9.500000');
+      assert.match((await call(['predictions', 'b.syncline', '--on', 'no.csv'])).stderr, /no file `no.csv`/);
+    });
+  });
+
   it('print nothing after an interrupt', () =>
     inFolder(FILES, async ({ call }) => {
       const { code, stdout } = await call(['weights', 'kept.syncline'], { interrupt: AbortSignal.abort() });

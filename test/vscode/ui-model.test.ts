@@ -17,9 +17,9 @@ describe('the model of a run', () => {
     await panel.locator('.badge[data-state="done"]').waitFor();
     await panel.locator('tbody tr:visible', { hasText: 'robust' }).last().click();
     await panel.getByRole('button', { name: 'Save model' }).click();
-    await row('Predictions').waitFor();
+    await row('Predictions for new rows').waitFor();
     await workbench.shoot('model-1-tables');
-    await row('Predictions').click();
+    await row('Predictions').first().click();
     await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
     await page.locator('.notification-toast', { hasText: 'Saved attack-predictions.csv' }).waitFor();
     const [header, ...rows] = readFileSync(path.join(workspace.folder, 'attack-predictions.csv'), 'utf8')

@@ -55,7 +55,11 @@ export function createChangeControls(
   function of(axes: Row, { trainingId, ownSeeds }: TrainingExplanation): BarControls<TrainingBar> {
     const rows: ChangeRow[] = [];
     function ask(asked: readonly ChangeRow[], request: Pick<ChangesMessage, 'action' | 'seenNote'>): void {
-      const changes = asked.map(({ change: { edits, source } }) => ({ edits, ...(source && { source }) }));
+      const changes = asked.map(({ change: { edits, source, removesTask } }) => ({
+        edits,
+        ...(removesTask && { removesTask }),
+        ...(source && { source }),
+      }));
       if (changes.length === 0) return;
       waiting.set(++nth, asked);
       post({ type: 'changes', nth, ...request, axes, trainingId, ownSeeds, changes });
@@ -81,6 +85,7 @@ export function createChangeControls(
         },
       };
       rows.push(row);
+      button.hidden = change.removesTask === true;
       button.disabled = true;
       name.addEventListener('click', () => ask([row], { action: 'reveal' }));
       button.addEventListener('click', () => {

@@ -38,6 +38,9 @@ export function readMatchingTable(text: string, training: TrainingColumns): Matc
     missing,
     allowsOneColumn: required.length === 1,
     decimalMark: decimalMarkOf(first),
+    knownWords: new Set(
+      required.flatMap((column) => (column.numbers ? [] : [...new Set(column.cells)].filter(Boolean))),
+    ),
   };
   const errors = new Map<string | undefined, FileError>();
   for (const separator of new Set([first.separator, ...SEPARATORS])) {

@@ -24,6 +24,8 @@ export interface DataTableOptions extends PreviewOptions {
   readonly missing?: readonly string[];
   /** Applies if no number of the table shows its decimal mark. By default, the separator decides. */
   readonly decimalMark?: DecimalMark;
+  /** Categories of samples. A row with one of them is a sample, even if it lacks numbers. */
+  readonly knownWords?: ReadonlySet<string>;
 }
 
 export interface DataTable extends Table {
@@ -62,7 +64,7 @@ export function createDataTableReader(
     const header = findHeader(preview, options.header, names);
     const key = `${header.start} ${header.line}`;
     try {
-      const table = byStart.get(key) ?? tableBelow(header, text, preview, marks, options.decimalMark);
+      const table = byStart.get(key) ?? tableBelow(header, text, preview, marks, options);
       if (table instanceof FileError) throw table;
       byStart.set(key, table);
       return { ...table, guess: header.guess };
@@ -78,7 +80,7 @@ function tableBelow(
   text: string,
   preview: Preview,
   marks: ReadonlySet<string>,
-  decimalMark?: DecimalMark,
+  { decimalMark, knownWords }: DataTableOptions,
 ): DataTable {
   const { delimiter } = preview;
   const { start, head, line, units, annotations = [] } = header;
@@ -105,7 +107,7 @@ function tableBelow(
       const samples = below.filter((row) => !isRepeated(row)).concat(commentRows.samples);
       return { ...layout, ...withHashRows(parsed, layout, samples, { allowsWords: true }) };
     },
-    pointsIn: (layout, notes) => sampleRows(layout, preview, marks, notes),
+    pointsIn: (layout, notes) => sampleRows(layout, preview, marks, notes, knownWords),
     headingIn: (name) => ({ ...headingIn(name), unknownUnit: undefined }),
     equalNames: 'all are read',
     decimalMark,

@@ -18,6 +18,7 @@ export function sampleRows(
   preview: Preview,
   missing: ReadonlySet<string>,
   notes: string[],
+  knownWords: ReadonlySet<string> = new Set(),
 ): Points {
   const rows = layout.rows.map((row) => parseRow(row, missing)).filter((row) => isWhole(row, layout, notes));
   const isNumeric = layout.head.map((_, column) => holdsNumbers(rows, column));
@@ -34,10 +35,11 @@ export function sampleRows(
   }
   function isSample(row: PointRow, index: number): boolean {
     if (isComplete(row)) return true;
-    const cells = row.cells.map((cell, column) => (categories[column]?.has(cell) ? '' : cell));
+    const cells = row.cells.map((cell, column) => (categories[column]?.has(cell) || knownWords.has(cell) ? '' : cell));
     const word = cells.find((cell) => SUMMARY.test(cell));
     const isSummary = word !== undefined && (TOTAL.test(word) || !hasOwnWords(row, sampleNear(index), isNumeric));
     if (!isSummary && (hasNumber(row) || hasAmount(row) || countRecurring(preview, row) > 0)) return true;
+    if (!isSummary && row.cells.some((cell) => knownWords.has(cell))) return true;
     return isPoint({ ...row, cells }, isNumeric, layout, notes);
   }
   return { rows: rows.filter(isSample), isNumeric };

@@ -1,6 +1,6 @@
 /** What a change gains over the unchanged training with the same seed. Gains are logarithms of factors. */
 
-import type { RerunPlan } from '../../../api/training-explanation.ts';
+import type { RerunPlan, TrainingChange } from '../../../api/training-explanation.ts';
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';
 import { meanOutcome, type Rerun } from './read-rerun.ts';
 import { hasTimeBudget } from './rerun-experiment.ts';
@@ -71,6 +71,15 @@ export function criterionGain(plan: RerunPlan, pairs: readonly RerunPair[]): num
   const gain = inCost - inSteps + sampleMean(pairs.map(stepsGain));
   // A lower rate can pass the common loss later, and still end lower at the same cost.
   return inLoss > 0 && inCost >= 0 ? Math.max(gain, 0) : gain;
+}
+
+/** Over the seeds with which neither run has diverged. */
+export function testHarmOf(pairs: readonly RerunPair[]): TrainingChange['testHarm'] {
+  const tested = pairs.flatMap(([{ test: before }, { test: after }]) => (before && after ? [{ before, after }] : []));
+  if (tested.length === 0) return undefined;
+  const from = sampleMean(tested.map(({ before }) => before.loss));
+  const to = sampleMean(tested.map(({ after }) => after.loss));
+  return to - from > tested[0].before.margin ? { from, to } : undefined;
 }
 
 /** In the steps to the higher of the two final losses. */

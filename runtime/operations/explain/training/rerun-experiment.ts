@@ -35,7 +35,6 @@ export function rerunExperiment(
     run: { ...experiment.run, ...Object.fromEntries([...varied, ...fixed]), stop: stopOf(spec.stop) },
     watches: spec.watches,
     axes: [{ axes: [{ name: AXIS, unit: '' }], values: { form: 'list', rows } }],
-    derived: [],
     columns: [],
     charts: [],
     claims: [],
