@@ -3,7 +3,7 @@
 import type { Note } from '../../api/note.ts';
 import type { Answer } from '../../api/report.ts';
 import type { SampleMoments } from '../../api/run.ts';
-import { sentencesOf } from '../../base/notes/answer.ts';
+import { continued, sentencesOf } from '../../base/notes/answer.ts';
 import { answerNote, descriptionNote } from '../../base/notes/note.ts';
 import { extent } from '../../base/numbers/extent.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
@@ -36,9 +36,21 @@ export function samplerSentences(metric: string, results: Results, points: reado
       ? `Without a known truth, there is no winner${values && `; the ${values}`}.`
       : values && `The ${values}.`;
   return [
-    answerNote(ESTIMATES, estimatesSentence(samples, results)),
+    answerNote(ESTIMATES, withSpreadTest(estimatesSentence(samples, results), samples)),
     ...(verdict ? [answerNote('sampling/unranked', verdict, { continuesAnswer: true })] : []),
   ];
+}
+
+const FAILED_SPREAD: readonly string[] = ['posterior/narrow', 'posterior/wide'];
+
+/** If only some runs fail the test, their notes name them. */
+function withSpreadTest(estimates: string, samples: readonly Sample[]): string {
+  const haveFailed = samples
+    .flatMap(({ runs }) => runs)
+    .every(({ structuredNotes }) => structuredNotes?.some(({ code }) => FAILED_SPREAD.includes(code)));
+  return haveFailed
+    ? `The particles fail the spread test, so these estimates are unreliable: ${continued(estimates)}`
+    : estimates;
 }
 
 /** The mean and the standard deviation of each weight, at each point of a small sweep. A posterior has them with any answer. */

@@ -1,4 +1,4 @@
-/** The other recorded curves of a sweep of trainings, with the x axis and the series of its first chart. */
+/** The other recorded curves of a sweep of trainings, with the x axis and the series of its first chart. A single training gets its test curves. */
 
 import type { Chart, Experiment } from '../../api/plan.ts';
 import type { ChartModel, SeriesChartModel } from '../../api/report.ts';
@@ -7,6 +7,7 @@ import { type Course, rangeNames } from '../../api/training.ts';
 import { figuresIn } from '../../base/expr/chart-figures.ts';
 import { changingMetrics } from '../charts/point-charts.ts';
 import { metricFigure } from '../comparison/study.ts';
+import { testMetricsOf } from '../held-out/test-metrics.ts';
 import { isSampling } from '../question/sampling.ts';
 import { collectResults, type Results } from '../results/results.ts';
 import { shownMetrics } from '../results/visible-metrics.ts';
@@ -36,12 +37,14 @@ export function otherCurves(charts: readonly ChartModel[], drawn: DrawnRuns): re
   const names = namesOfSeries(first);
   // Lines that select or combine points, as `loss[lr: tuned]` does, have no counterpart in another metric.
   const isOfOwnRuns = figuresIn(drawn.args.y).every(({ expr }) => results.quantities.monotonicIn(expr));
-  if (results.grid.nPoints < 2 || names.size > MOST_LINES || !isOfOwnRuns) return [];
+  const wanted =
+    results.grid.nPoints > 1 ? shownMetrics(experiment).map(({ name }) => name) : testMetricsOf(experiment);
+  if (wanted.length === 0 || names.size > MOST_LINES || !isOfOwnRuns) return [];
 
   const runs = results.finished.filter((run) => run?.type === 'summary');
   const thin = runs.some(isLong) ? collectResults(experiment, runs.map(thinned), 'skipped') : results;
   const args = Object.fromEntries(Object.entries(drawn.args).filter(([name]) => SHARED_ARGUMENTS.includes(name)));
-  return otherMetrics(charts, runs, experiment).map((metric) => {
+  return otherMetrics(wanted, charts, runs, experiment).map((metric) => {
     const y = metricFigure(metric, experiment);
     const chart = curveChart(y, first.x.label === 'wallClock', experiment, thin, { ...args, yScale: value('auto') });
     const { caption: _caption, incomplete: _incomplete, ...plain } = chart;
@@ -52,16 +55,18 @@ export function otherCurves(charts: readonly ChartModel[], drawn: DrawnRuns): re
 const namesOfSeries = ({ series }: SeriesChartModel): ReadonlySet<string> =>
   new Set(series.flatMap(({ axes, role }) => (role ? [] : JSON.stringify(axes))));
 
-function otherMetrics(charts: readonly ChartModel[], runs: readonly SummaryRecord[], experiment: Experiment): string[] {
+function otherMetrics(
+  wanted: readonly string[],
+  charts: readonly ChartModel[],
+  runs: readonly SummaryRecord[],
+  experiment: Experiment,
+): string[] {
   const shown = charts.flatMap((chart) =>
     chart.kind === 'line' && chart.draw === 'curves' ? chart.series.map((one) => one.quantity ?? chart.y.label) : [],
   );
   const hidden = new Set([...shown, ...(experiment.measures ?? []).flatMap(rangeNames)]);
   const changing = new Set(runs.flatMap((run) => changingMetrics((run.trace ?? run.course)?.values ?? {})));
-  return shownMetrics(experiment)
-    .map(({ name }) => name)
-    .filter((name) => changing.has(name) && !hidden.has(name))
-    .slice(0, MAX_CHARTS);
+  return wanted.filter((name) => changing.has(name) && !hidden.has(name)).slice(0, MAX_CHARTS);
 }
 
 const isLong = ({ trace }: SummaryRecord): boolean => trace !== undefined && trace.steps.length > 2 * MAX_SAMPLES;

@@ -17,9 +17,9 @@ const isDescription = ({ role }: Note): boolean => role === 'description';
 export function headlineOf(report: ExperimentReport): Headline {
   const sentences = sentencesOf(report.answer);
   const answer = sentences.find(({ role }) => role === 'answer') ?? sentences.at(0);
-  const verdict = sentences.filter(
-    (note, i) => note === answer || (note.data?.continuesAnswer && sentences[i - 1] === answer),
-  );
+  const fromAnswer = answer ? sentences.slice(sentences.indexOf(answer)) : [];
+  const end = fromAnswer.findIndex((note) => note !== answer && !note.data?.continuesAnswer);
+  const verdict = end < 0 ? fromAnswer : fromAnswer.slice(0, end);
   const others = [
     ...sentences.filter((note) => !verdict.includes(note)),
     ...searchWarnings(report, answer),

@@ -5,6 +5,10 @@ import { formatQuantity, warningNote } from '../../../base/index.ts';
 const TOLERANCE = 0.5;
 const STANDARD_ERRORS = 3;
 
+/** Particles with such a ratio and variance have not collapsed, but move too slowly for the scale of the density. */
+const FLAT_RATIO = 1e-3;
+const UNCOLLAPSED_VARIANCE = 0.25;
+
 /** Writes the gradient of the negative log-density. */
 type Gradient = (x: Float64Array, out: Float64Array) => void;
 
@@ -15,6 +19,12 @@ interface Spread {
 
 export const meanParticle = (particles: readonly Float64Array[]): Float64Array =>
   particles[0].map((_, j) => particles.reduce((sum, x) => sum + x[j], 0) / particles.length);
+
+function meanVariance(particles: readonly Float64Array[]): number {
+  const mean = meanParticle(particles);
+  const squares = particles.map((x) => x.reduce((sum, value, j) => sum + (value - mean[j]) ** 2, 0));
+  return squares.reduce((sum, square) => sum + square, 0) / (particles.length * mean.length);
+}
 
 export function spreadOf(particles: readonly Float64Array[], gradientAt: Gradient): Spread {
   const n = particles.length;
@@ -41,8 +51,12 @@ export function notesOnSpread(particles: readonly Float64Array[], gradientAt: Gr
   // Centering lowers the expected ratio of n exact draws by 1 / n.
   const gap = isNarrow ? 1 - 1 / particles.length - ratio : ratio - 1;
   if (!(Math.abs(ratio - 1) > TOLERANCE && gap > STANDARD_ERRORS * standardError)) return [];
+  const widening =
+    Math.abs(ratio) < FLAT_RATIO && meanVariance(particles) > UNCOLLAPSED_VARIANCE
+      ? 'the density is much wider, so try a larger step size and `spread`, or `labels: standardized` for a table'
+      : 'try more steps, or `wide: true` in `svgd` with a smaller step size';
   const advice = isNarrow
-    ? 'too concentrated; try more steps, or `wide: true` in `svgd` with a smaller step size'
+    ? `too concentrated; ${widening}`
     : 'too dispersed; try a smaller step size if the run is unstable, or else more steps';
   const text = `the spread ratio is ${formatQuantity(ratio, '', 2)} instead of 1, so the particles are ${advice}`;
   const data = { ratio, severity: gap };

@@ -1,0 +1,40 @@
+/** Warns if even the best point predicts the test samples no better than a constant. */
+import type { Note } from '../../api/note.ts';
+import { warningNote } from '../../base/notes/note.ts';
+import { counted, rounded } from '../answers/words.ts';
+import { type FinishedPoint, meanOf, ranked } from '../results/finished-points.ts';
+import type { TestMetric } from './test-metrics.ts';
+
+/** A model with this fraction of the constant's error is hardly better. */
+const HARDLY_BETTER = 0.95;
+
+/** Classes go by accuracy unless `asked` is the test loss, because an overconfident model can still be useful. */
+export function constantCaution(
+  points: readonly FinishedPoint[],
+  metrics: readonly TestMetric[],
+  asked: string,
+): Note | undefined {
+  const hasClasses = points.every(({ runs }) => runs[0].constant?.testAccuracy !== undefined);
+  const metric = hasClasses && asked !== 'testLoss' ? 'testAccuracy' : 'testLoss';
+  const [best] = metrics.includes(metric) ? ranked(points, (point) => relativeError(point, metric)) : [];
+  if (!best || best.value < HARDLY_BETTER) return undefined;
+  const { nSamples = 0, [metric]: constant = 0 } = best.runs[0].constant ?? {};
+  const value = Number(meanOf(best, metric));
+  const ofLoss = best.runs[0].constant?.testAccuracy === undefined ? 'the mean label' : 'the class frequencies';
+  const guess = metric === 'testAccuracy' ? 'the most frequent class' : ofLoss;
+  const verdict = `${points.length > 1 ? 'Even the best point' : 'The model'} is ${best.value < 1 - 1e-9 ? 'hardly' : 'no'} better than a constant`;
+  return warningNote(
+    'training/constant',
+    `${verdict}: its ${metric} on ${counted(nSamples, 'sample')} is ${rounded(value)}, and always predicting ${guess} gives ${rounded(constant)}.`,
+    { metric, value, constant, nSamples },
+  );
+}
+
+/** 0 for a point without a reference, because it may be good. */
+function relativeError(point: FinishedPoint, metric: TestMetric): number | undefined {
+  const value = meanOf(point, metric);
+  const constant = point.runs[0].constant?.[metric];
+  if (value === undefined) return undefined;
+  if (constant === undefined) return 0;
+  return (metric === 'testLoss' ? value / constant : (1 - value) / (1 - constant)) || 0;
+}
