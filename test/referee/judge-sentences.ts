@@ -16,6 +16,7 @@ import {
   mean,
   measure,
 } from './evidence.ts';
+import { CAUTION_RULES } from './judge-cautions.ts';
 import { judgeStatement } from './judge-statements.ts';
 import { namesPoint, numbersIn, shows } from './printed.ts';
 
@@ -23,6 +24,7 @@ import { namesPoint, numbersIn, shows } from './printed.ts';
 export type DataRule = (note: Note, evidence: Evidence) => readonly number[];
 
 const DATA_RULES: Readonly<Partial<Record<string, DataRule>>> = {
+  ...CAUTION_RULES,
   'training/arrivals'({ data = {} }, { points, target = NaN, expect }) {
     const runs = points.flatMap((point) => point.runs);
     const nReached = runs.filter((run) => hasReached(run, target)).length;
