@@ -124,7 +124,6 @@ describe('the cautions of 60 random experiments', () => {
         (some) => some.filter(({ codes }) => pattern.test(codes.join())).length,
       );
       const counts = `${pattern}: ${nRight} of ${needed.length} needed, ${nFalse} of ${pointless.length} pointless`;
-      console.log(counts); //DEBUG
       assert.ok(nRight / needed.length >= 2 / 3 && nFalse / pointless.length <= 0.03, counts);
     }
   });

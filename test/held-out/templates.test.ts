@@ -48,7 +48,6 @@ describe('the leading change of a template', () => {
         // A search gets no Apply.
         if (!isOperation('train', experiment.run) || experiment.search) continue;
         const before = answerOf(run(experiment).report);
-        console.log(name, before); //DEBUG
         if (!before) continue;
         const { nPoints, axesAt } = createExpansion(experiment);
         const isLeader = (point: number): boolean =>
@@ -71,11 +70,9 @@ describe('the leading change of a template', () => {
           changes: [leading],
         };
         const [offer] = await offerChanges(question, services);
-        console.log(leading.label, offer.action, offer.note); //DEBUG
         if (offer.action !== 'apply') continue;
         const edited = (await services.analyze(applyEdits(text, offer.edits), uri)).planned;
         const after = edited && answerOf(run(edited.plan.experiments[index]).report, before.label);
-        console.log(after); //DEBUG
         assert.ok(
           after && after.score <= before.score,
           `${leading.label}: ${before.label} from ${before.score} to ${after?.score}`,
