@@ -74,7 +74,7 @@ describe('the explanation of a training with test samples', () => {
 
   itLong('offers Apply only for changes that keep the task', async () => {
     const training = `softmaxRegression(iris) with sgd(0.1) across workers(4, corrupted: 25%, attack: signFlip, stragglers: 1, compressor: topK(50%), computeTime: 1 ms)
-      on switched(4, bandwidth: 1 Gbps, latency: 1 ms) for 9 steps`;
+      on switched(4, bandwidth: 1 Gbps, latency: 1 ms) using ring for 9 steps`;
     const { changes, trainingId } = await planOf(training);
     const offers = await offerChanges(
       {
