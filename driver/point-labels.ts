@@ -1,7 +1,6 @@
 /** Names the points of a sweep by their axis values, and lists them for `--point`. */
 import type { AxisValue } from '../runtime/api/run.ts';
-import { printAxisValue } from '../runtime/base/expr/axis-values.ts';
-import { shownUnit } from '../runtime/base/units/format.ts';
+import { printOnAxis } from '../runtime/base/expr/axis-values.ts';
 import type { Expansion } from '../runtime/operations/expand.ts';
 import type { AxisText } from '../runtime/report/explanation/comparison-text.ts';
 
@@ -15,7 +14,7 @@ export function axisTexts({ axes, axesAt }: NumberedPoints, point: number): read
   const values = axesAt(point);
   return axes.map((axis) => ({
     name: axis.name,
-    text: printAxisValue(values[axis.name], shownUnit(axis)),
+    text: printOnAxis(values[axis.name], axis),
     standsAlone: typeof values[axis.name] === 'string',
   }));
 }

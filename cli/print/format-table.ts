@@ -3,6 +3,7 @@
  */
 
 import type { Cell, ExperimentReport } from '../../runtime/api/report.ts';
+import { shownValue } from '../../runtime/base/expr/shown-value.ts';
 import { bestUnit, formatNumber, shownUnit } from '../../runtime/base/units/format.ts';
 import { boundIn, markBound, withBounds } from '../../runtime/charts/tables/bound-marks.ts';
 import {
@@ -81,7 +82,7 @@ function formatColumn(column: ShownColumn, rows: ExperimentReport['rows']): Tabl
   const shared = largest <= ALIKE * smallest ? bestUnit(largest, unit) : undefined;
   const print = (cell: Cell, row: number): string => {
     if (cell === null) return '';
-    if (typeof cell !== 'number') return String(cell);
+    if (typeof cell !== 'number') return String(shownValue(cell, column));
     if (!shared) return cellText(rows[row], column);
     const interval = intervalIn(rows[row], name);
     const text = `${formatNumber(cell / shared.factor)}${interval ? ` ± ${formatNumber(interval / shared.factor, 2)}` : ''}`;

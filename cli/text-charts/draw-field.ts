@@ -1,6 +1,7 @@
 /** Draws a heatmap as text; darker characters are larger values. */
 import stringWidth from 'string-width';
 import type { ChartModelAxis, HeatmapModel, SeriesChartModel } from '../../runtime/api/report.ts';
+import { shownValue } from '../../runtime/base/expr/shown-value.ts';
 import { axisTitle } from '../../runtime/base/units/axis-format.ts';
 import { distinctLabels } from '../../runtime/base/units/distinct-digits.ts';
 import { commonUnit, shownUnit } from '../../runtime/base/units/format.ts';
@@ -34,7 +35,10 @@ export function drawField(field: Field, width: number): string[] {
     const at = share(cell);
     return at === undefined ? ' ' : SHADES[Math.min(SHADES.length - 1, Math.floor(at * SHADES.length))];
   };
-  const labels = distinctLabels(y.values, shownUnit(y));
+  const labels = distinctLabels(
+    y.values.map((one) => shownValue(one, y)),
+    shownUnit(y),
+  );
   const margin = labels.reduce((most, label) => Math.max(most, stringWidth(label)), 0);
   const room = Math.min(WIDEST, width) - margin - 3;
   const size = Math.max(1, Math.min(6, Math.floor(room / Math.max(1, x.values.length))));
@@ -47,7 +51,10 @@ export function drawField(field: Field, width: number): string[] {
   if (y.values.every((at) => typeof at === 'number')) rows.reverse();
   const blank = ' '.repeat(margin + 1);
   const columns = size * x.values.length;
-  const [first = '', last = ''] = distinctLabels([x.values[0] ?? '', x.values.at(-1) ?? ''], shownUnit(x));
+  const [first = '', last = ''] = distinctLabels(
+    [x.values[0] ?? '', x.values.at(-1) ?? ''].map((one) => shownValue(one, x)),
+    shownUnit(x),
+  );
   const gap = Math.max(1, columns - stringWidth(first) - stringWidth(last));
   const ends = [...new Set(range)];
   const ramp = distinctLabels(ends, commonUnit(value, ends)).map((label, i) => `${shade(ends[i])} ${label}`);

@@ -1,6 +1,7 @@
 /** The failed points with their axis values and the reason. Hidden if there are none. */
 
 import type { ExperimentReport, PointFailure } from '../../runtime/api/report.ts';
+import { shownValue } from '../../runtime/base/expr/shown-value.ts';
 import { type PlaceInFile, placeInMessage } from '../../runtime/base/text/place-in-message.ts';
 import { shownUnit } from '../../runtime/base/units/format.ts';
 import { readableCell } from '../../runtime/charts/drawing/format-cell.ts';
@@ -49,7 +50,7 @@ function failureItem(
   const debug = element('button', { type: 'button', class: 'action' }, 'Debug');
   if (onDebug) debug.addEventListener('click', onDebug);
   const where = report.axes
-    .map((axis) => `${axis.name} = ${readableCell(failure.axes[axis.name], shownUnit(axis))}`)
+    .map((axis) => `${axis.name} = ${readableCell(shownValue(failure.axes[axis.name], axis), shownUnit(axis))}`)
     .join(', ');
   const place = ['run/plugin', 'run/python'].includes(failure.code) && placeInMessage(failure.message);
   return element(

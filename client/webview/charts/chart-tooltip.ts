@@ -2,6 +2,7 @@
 
 import type { TooltipItem } from 'chart.js';
 import type { ChartPoint, SeriesChartModel } from '../../../runtime/api/report.ts';
+import { shownValue } from '../../../runtime/base/expr/shown-value.ts';
 import type { AxisFormat } from '../../../runtime/base/units/axis-format.ts';
 import { shownUnit } from '../../../runtime/base/units/format.ts';
 import { hasPositions } from '../../../runtime/charts/drawing/chart-forms.ts';
@@ -50,7 +51,7 @@ export function tipText(
   const points = items.map(({ raw, datasetIndex }) => ({ point: raw as DrawnPoint, index: datasetIndex }));
   const [first] = points;
   const at = (label: string, value: number | string, unit: string) => `${label} = ${readableCell(value, unit)}`;
-  const place = at(x.label, first.point.exactX, shownUnit(x));
+  const place = at(x.label, shownValue(first.point.exactX, x), shownUnit(x));
   if (hasPositions(kind)) {
     return {
       place,

@@ -3,6 +3,7 @@
  * values change often.
  */
 import type { Cell, ChartModel, ChartModelAxis, HeatmapModel, SeriesChartModel } from '../../../runtime/api/report.ts';
+import { shownValue } from '../../../runtime/base/expr/shown-value.ts';
 import { distinctLabels } from '../../../runtime/base/units/distinct-digits.ts';
 import { commonUnit, shownUnit } from '../../../runtime/base/units/format.ts';
 import { exactCell, readableCell } from '../../../runtime/charts/drawing/format-cell.ts';
@@ -49,7 +50,7 @@ export function createPointsTable(): PointsTable {
 
 function valueCell(cell: Cell, axis: ChartModelAxis, unit: string, scope?: 'row' | 'col'): HTMLElement {
   const attributes = { scope, class: scope === 'row' ? undefined : 'figure', title: exactCell(cell, axis.unit) };
-  return element(scope ? 'th' : 'td', attributes, readableCell(cell, unit));
+  return element(scope ? 'th' : 'td', attributes, readableCell(shownValue(cell, axis), unit));
 }
 
 const tableOf = (caption: string, head: readonly HTMLElement[], rows: readonly HTMLElement[][]): HTMLElement[] => [

@@ -4,11 +4,13 @@
  */
 import type { Expr, Value } from '../../api/expr.ts';
 import type { AxisGroup, AxisValues } from '../../api/plan.ts';
+import type { ReportColumn } from '../../api/report.ts';
 import type { AxisValue } from '../../api/run.ts';
-import { formatQuantity } from '../units/format.ts';
+import { formatQuantity, shownUnit } from '../units/format.ts';
 import { withEqualCallsApart } from './equal-calls.ts';
 import { asNumber, EMPTY_SCOPE, evaluate, isKindValue } from './evaluate.ts';
 import { AxisValueError, countValues, factorValues, MAX_AXIS_VALUES, stepValues } from './range-values.ts';
+import { shownValue } from './shown-value.ts';
 
 export { AxisValueError } from './range-values.ts';
 
@@ -45,6 +47,10 @@ export function toAxisValue(value: Value): AxisValue {
 export function printAxisValue(value: AxisValue, unit: string): string {
   return typeof value === 'number' ? formatQuantity(value, unit) : String(value);
 }
+
+/** The same with the unit and the names of its axis. */
+export const printOnAxis = (value: AxisValue, axis: Omit<ReportColumn, 'name'>): string =>
+  printAxisValue(shownValue(value, axis), shownUnit(axis));
 
 function expandValues(values: AxisValues, unit: string): readonly (readonly Value[])[] {
   switch (values.form) {

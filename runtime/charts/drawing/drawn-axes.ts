@@ -1,6 +1,7 @@
 /** The positions, values and units of the axes of a chart, computed once, so that everything that draws it agrees. */
 
 import type { ChartModelAxis, SeriesChartModel } from '../../api/report.ts';
+import { shownValue } from '../../base/expr/shown-value.ts';
 import { extent } from '../../base/numbers/extent.ts';
 import { equalWithinRounding } from '../../base/numbers/rounding.ts';
 import { type AxisFormat, axisFormat, axisTitle } from '../../base/units/axis-format.ts';
@@ -63,7 +64,7 @@ function workedOut(model: SeriesChartModel): DrawnAxes {
   const up = placement(y, heights, bandEnds(model), FORMS[kind].isGrouped);
   const xFormat = axisFormat(x, along.values);
   const yFormat = axisFormat(y, heights.map(up.place));
-  const texts = distinctLabels(groups ?? [], shownUnit(x));
+  const texts = distinctLabels(groups?.map((group) => shownValue(group, x)) ?? [], shownUnit(x));
   const labels = new Map(shortValues(texts).map((label, i) => [groups?.[i], label]));
   return {
     groups,

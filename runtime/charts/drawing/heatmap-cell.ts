@@ -1,6 +1,7 @@
 /** Describes a cell of a heatmap, for tooltips and screen readers. */
 
 import type { HeatmapModel } from '../../api/report.ts';
+import { shownValue } from '../../base/expr/shown-value.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { readableCell } from './format-cell.ts';
 
@@ -18,7 +19,8 @@ export interface CellText {
 
 export function cellText({ x, y, value, cells }: HeatmapModel, { row, column }: CellPlace): CellText {
   const cell = cells[row]?.[column] ?? null;
-  const at = (axis: typeof x, index: number) => `${axis.label} = ${readableCell(axis.values[index], shownUnit(axis))}`;
+  const at = (axis: typeof x, index: number) =>
+    `${axis.label} = ${readableCell(shownValue(axis.values[index], axis), shownUnit(axis))}`;
   const figure =
     cell === null ? 'no value: not reached, diverged, failed, or not run' : readableCell(cell, shownUnit(value));
   return { place: `${at(x, column)}, ${at(y, row)}`, figure: `${value.label}: ${figure}` };

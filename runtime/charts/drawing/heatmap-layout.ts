@@ -1,6 +1,7 @@
 /** Computes the positions of all parts of a heatmap in px, for the screen, saved images, pointer and keyboard. */
 
 import type { HeatmapModel } from '../../api/report.ts';
+import { shownValue } from '../../base/expr/shown-value.ts';
 import { distinctLabels } from '../../base/units/distinct-digits.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import type { Rectangle } from './shape.ts';
@@ -46,8 +47,14 @@ const TICK_GAP = 8;
 export function heatmapLayout({ x, y }: Pick<HeatmapModel, 'x' | 'y'>, options: LayoutOptions): HeatmapLayout {
   const { width, fontSize, measure } = options;
   const line = Math.round(fontSize * 1.5);
-  const xLabels = distinctLabels(x.values, shownUnit(x));
-  const yLabels = distinctLabels(y.values, shownUnit(y));
+  const xLabels = distinctLabels(
+    x.values.map((one) => shownValue(one, x)),
+    shownUnit(x),
+  );
+  const yLabels = distinctLabels(
+    y.values.map((one) => shownValue(one, y)),
+    shownUnit(y),
+  );
   const widest = (labels: readonly string[]) => labels.reduce((most, label) => Math.max(most, measure(label)), 0);
 
   const left = Math.ceil(widest(yLabels) + TICK_GAP + 6);

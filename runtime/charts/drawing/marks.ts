@@ -1,6 +1,7 @@
 /** The lines, markers and bars of a chart, for files. In the panel, chart.js draws them with the same looks. */
 
 import type { ChartSeries, SeriesChartModel } from '../../api/report.ts';
+import { shownValue } from '../../base/expr/shown-value.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { FORMS, styleOf } from './chart-forms.ts';
 import { coveredBy } from './coinciding.ts';
@@ -153,7 +154,7 @@ function barShapes(model: SeriesChartModel, index: number, { ink, hatch }: Serie
         width: width - 2,
         height: Math.abs(foot - top),
       };
-      const title = `${name}, ${groupLabel(x, shownUnit(xAxis))}: ${groupLabel(y, shownUnit(yAxis))}`;
+      const title = `${name}, ${groupLabel(shownValue(x, xAxis), shownUnit(xAxis))}: ${groupLabel(y, shownUnit(yAxis))}`;
       return hatchedBar(bar, { ink: inkOfBar(series[index], x, ink), hatch }, title);
     });
 }

@@ -5,6 +5,7 @@
 
 import type { Answer, Cell, ExperimentReport, FoundPoint, SearchResult } from '../../api/report.ts';
 import type { Screening } from '../../api/run.ts';
+import { shownValue } from '../../base/expr/shown-value.ts';
 import { composeAnswer, sentencesOf } from '../../base/notes/answer.ts';
 import { andList } from '../../base/text/and-list.ts';
 import { formatQuantity, shownUnit } from '../../base/units/format.ts';
@@ -65,7 +66,7 @@ function answerOfSearch(
   const describe = (values: SearchResult['at']): string =>
     axes
       .filter(({ name }) => values[name] !== undefined)
-      .map((axis) => `${axis.name} = ${print(values[axis.name], shownUnit(axis))}`)
+      .map((axis) => `${axis.name} = ${print(shownValue(values[axis.name], axis), shownUnit(axis))}`)
       .join(', ');
   const place = describe(at);
   const [first] = best;

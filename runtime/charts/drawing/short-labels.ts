@@ -3,6 +3,7 @@
  * `speed = 10 Gbps, rule = localSgd(lr: 3, period: 8)`. Names list the values of axes, separated by commas.
  */
 import type { ChartModelAxis } from '../../api/report.ts';
+import { shownValue } from '../../base/expr/shown-value.ts';
 import { formatQuantity, shownUnit } from '../../base/units/format.ts';
 
 /** One label per name. Different names have different labels. */
@@ -118,7 +119,7 @@ export function valueHeadings(
 ): readonly string[] {
   const texts = values.map((value) => {
     if (value === 'true' || value === 'false') return `${axis.label} = ${value}`;
-    if (typeof value === 'string') return value;
+    if (typeof value === 'string') return shownValue(value, axis);
     return `${axis.unit === '' ? `${axis.label} = ` : ''}${formatQuantity(value, shownUnit(axis))}`;
   });
   const names = texts.map((text) => FILE_NAME.exec(text)?.[1] ?? text);

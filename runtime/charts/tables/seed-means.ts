@@ -9,6 +9,7 @@ import {
   type ReportColumn,
 } from '../../api/report.ts';
 import { spreadOf } from '../../base/expr/intervals.ts';
+import { shownValue } from '../../base/expr/shown-value.ts';
 import { equalWithinRounding } from '../../base/numbers/rounding.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
 import {
@@ -131,7 +132,7 @@ function valueText(row: Row, column: ShownColumn): string {
   const [cell, interval, unit] = [row[column.name], intervalIn(row, column.name), shownUnit(column)];
   const lowerBound = lowerBoundIn(row, column.name);
   if (lowerBound !== undefined) return `> ${readableCell(lowerBound, unit)}`;
-  if (interval === undefined || typeof cell !== 'number') return readableCell(cell, unit);
+  if (interval === undefined || typeof cell !== 'number') return readableCell(shownValue(cell, column), unit);
   const shared = bestUnit(cell, unit);
   if (!shared) return `${formatQuantity(cell, unit)} ± ${formatQuantity(interval, unit, 2)}`;
   return `${formatNumber(cell / shared.factor)} ± ${formatNumber(interval / shared.factor, 2)} ${shared.symbol}`;

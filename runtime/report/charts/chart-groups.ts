@@ -6,10 +6,9 @@
 import type { Expr } from '../../api/expr.ts';
 import type { Chart, Column, Figure } from '../../api/plan.ts';
 import type { Cell, ChartSeries } from '../../api/report.ts';
-import { printAxisValue } from '../../base/expr/axis-values.ts';
+import { printOnAxis } from '../../base/expr/axis-values.ts';
 import { figuresIn } from '../../base/expr/chart-figures.ts';
 import { normalForm } from '../../base/expr/normal-form.ts';
-import { shownUnit } from '../../base/units/format.ts';
 import { MOST_COLOURS } from '../../charts/drawing/series-looks.ts';
 import { ownAxesOfRows } from '../looks/variations.ts';
 import { freeAxes } from '../results/free-axes.ts';
@@ -218,7 +217,7 @@ export function nameOf(
   series: readonly Axis[],
   otherAxes: readonly Axis[],
 ): string {
-  const value = (axis: Axis) => printAxisValue(axisValueAt(grid, point, axis.name), shownUnit(axis));
+  const value = (axis: Axis) => printOnAxis(axisValueAt(grid, point, axis.name), axis);
   const named = (axis: Axis) => `${axis.name} = ${value(axis)}`;
   const saysEnough = ({ name, unit }: Axis) => unit !== '' || typeof axisValueAt(grid, point, name) === 'string';
   // A searched setting that a trial does not use is NaN.

@@ -2,7 +2,7 @@
 
 import type { Quantity } from '../../api/comparison.ts';
 import type { Expr } from '../../api/expr.ts';
-import type { PointValues } from '../../api/report.ts';
+import type { PointValues, ReportColumn } from '../../api/report.ts';
 import { chosenTexts } from '../../charts/drawing/series-looks.ts';
 import { countCombinations } from '../charts/chart-groups.ts';
 import { createNames, isNumeric, shownAxes } from '../looks/point-names.ts';
@@ -30,7 +30,7 @@ export interface Field extends Rivals {
 
 /** Sentences go along one axis of the conditions. Further axes divide them into sections. */
 export interface Layout {
-  readonly along: Quantity;
+  readonly along: Quantity & Pick<ReportColumn, 'valueNames'>;
   readonly sectionAxes: readonly string[];
   positionOf(point: number): number | string;
   sectionOf(point: number): string;
@@ -82,7 +82,7 @@ export function distinctPoints({ grid }: Results, axes: readonly string[]): read
 function layoutOf(results: Results, conditions: readonly string[], x: string | undefined): Layout {
   const { grid } = results;
   const shown = shownAxes(results, conditions);
-  const [{ name, unit, shownAs }] = grid.axes
+  const [{ name, unit, shownAs, valueNames }] = grid.axes
     .filter(
       (axis) =>
         shown.includes(axis.name) ||
@@ -100,7 +100,7 @@ function layoutOf(results: Results, conditions: readonly string[], x: string | u
     grid.companions(name).includes(axis) && countCombinations(grid, [name, axis]) === nPositions;
   const sectionAxes = shown.filter((axis) => axis !== name && !follows(axis));
   return {
-    along: { label: name, unit, ...(shownAs && { shownAs }) },
+    along: { label: name, unit, ...(shownAs && { shownAs }), ...(valueNames && { valueNames }) },
     sectionAxes,
     positionOf(point) {
       const value = axisValueAt(grid, point, name);

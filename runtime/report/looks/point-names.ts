@@ -62,7 +62,7 @@ export function createNames(results: Results, axes: readonly string[]): (point: 
       };
     }
     const places = grid.valuesOf(name).map((value) => chartPlace(toAxisValue(value)) ?? '');
-    const headings = valueHeadings({ label: name, unit }, places);
+    const headings = valueHeadings({ label: name, unit, valueNames: axis.valueNames }, places);
     const labels = new Map(places.map((place, i) => [place, headings[i]]));
     return (point) => labels.get(placeAt(point)) ?? '';
   });

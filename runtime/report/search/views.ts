@@ -7,12 +7,11 @@ import type { Expr } from '../../api/expr.ts';
 import type { AxisGroup, Column, Experiment } from '../../api/plan.ts';
 import type { RunRecord } from '../../api/run.ts';
 import { withLabelsOf } from '../../base/expr/axis-labels.ts';
-import { printAxisValue } from '../../base/expr/axis-values.ts';
+import { printOnAxis } from '../../base/expr/axis-values.ts';
 import { exprOfValue } from '../../base/expr/expr-of-value.ts';
 import { createGrid } from '../../base/expr/grid.ts';
 import { rowAt } from '../../base/expr/row-at.ts';
 import { searchedAxes, variedAxes } from '../../base/expr/searched-axes.ts';
-import { shownUnit } from '../../base/units/format.ts';
 import { collectResults, type Results } from '../results/results.ts';
 import { isStopped, type TrialRecord, type TriedPoint } from './trials.ts';
 import { isWithheld, NO_SETTING } from './view-records.ts';
@@ -110,5 +109,5 @@ function chosenBy(
 
 function searchedTexts(experiment: Experiment, values: TriedPoint['axes']): Readonly<Record<string, string>> {
   const used = searchedAxes(experiment).flatMap(({ axes }) => axes.filter(({ name }) => values[name] !== undefined));
-  return Object.fromEntries(used.map((axis) => [axis.name, printAxisValue(values[axis.name], shownUnit(axis))]));
+  return Object.fromEntries(used.map((axis) => [axis.name, printOnAxis(values[axis.name], axis)]));
 }

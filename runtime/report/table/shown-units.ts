@@ -43,7 +43,12 @@ export const displayOfColumn = ({ shownAs }: ReportColumn): Display =>
 
 export function shownColumn({ name, unit }: ReportColumn, experiment: Experiment): ReportColumn {
   const shownAs = shownAsOf(name, experiment);
-  return { name, unit, ...(shownAs && { shownAs }) };
+  return { name, unit, ...(shownAs && { shownAs }), ...valueNamesOf(name, experiment) };
+}
+
+function valueNamesOf(name: string, { axes }: Experiment): Pick<ReportColumn, 'valueNames'> {
+  const valueNames = axes.flatMap((group) => group.axes).find((axis) => axis.name === name)?.valueNames;
+  return valueNames ? { valueNames } : {};
 }
 
 /** The sides of an equation of sizes have the byte units of the result. */
@@ -57,7 +62,9 @@ export function withShownUnits<M extends ChartModel>(model: M, experiment: Exper
   const shown = (axis: ChartModelAxis): ChartModelAxis => {
     const shownAs = shownAsOfFigure(axis, experiment);
     const { title, ...others } = axis;
-    return shownAs ? { ...others, shownAs, ...(title !== undefined && { title }) } : axis;
+    return shownAs
+      ? { ...others, shownAs, ...(title !== undefined && { title }) }
+      : { ...axis, ...valueNamesOf(axis.label, experiment) };
   };
   const colours = model.kind === 'heatmap' && { value: shown(model.value) };
   const summary = model.kind === 'heatmap' ? model.summary : undefined;

@@ -6,9 +6,8 @@ import type { Experiment } from '../../api/plan.ts';
 import type { ChartModel, ExperimentReport } from '../../api/report.ts';
 import type { RunRecord } from '../../api/run.ts';
 import { STOPPED_BY_USER, type UnfinishedRecord, type UnfinishedRun } from '../../api/unfinished.ts';
-import { printAxisValue } from '../../base/expr/axis-values.ts';
+import { printOnAxis } from '../../base/expr/axis-values.ts';
 import { groupAt } from '../../base/expr/row-at.ts';
-import { shownUnit } from '../../base/units/format.ts';
 import { isCurveChart } from '../../charts/drawing/is-curve.ts';
 import { isSummary } from '../../charts/tables/summary-table.ts';
 import { SEED } from '../table/rows.ts';
@@ -34,7 +33,7 @@ export function withUnfinished(
       .filter(
         ({ name }) => Object.hasOwn(run.axes, name) || (name === SEED && (experiment.repeat > 1 || run.repeat > 0)),
       )
-      .map((axis) => `${axis.name} = ${printAxisValue(axesOf(run)[axis.name], shownUnit(axis))}`)
+      .map((axis) => `${axis.name} = ${printOnAxis(axesOf(run)[axis.name], axis)}`)
       .join(', ');
 
   // The default charts of a tuned comparison show only the best finished runs.

@@ -3,10 +3,9 @@ import type { Expr } from '../../../api/expr.ts';
 import type { Experiment, Goal } from '../../../api/plan.ts';
 import type { Cell } from '../../../api/report.ts';
 import type { RunRecord } from '../../../api/run.ts';
-import { printAxisValue } from '../../../base/expr/axis-values.ts';
+import { printOnAxis } from '../../../base/expr/axis-values.ts';
 import { beforeRun } from '../../../base/expr/before-run.ts';
 import { decodeRecords } from '../../../base/records/decode.ts';
-import { shownUnit } from '../../../base/units/format.ts';
 import { counted } from '../../../report/answers/words.ts';
 import { collectResults } from '../../../report/results/results.ts';
 import { hasFreshSeeds, valuesOfPoint } from '../../../report/search/fresh-seeds.ts';
@@ -55,7 +54,7 @@ function pointsOfGrid({ experiment, records }: View): RunPoints {
     const means = exprs.map(([name, expr]): [string, Cell] => [name, estimator.centreOf(expr, index).value]);
     points.push({
       axes,
-      label: used.map((axis) => `${axis.name} = ${printAxisValue(axes[axis.name], shownUnit(axis))}`).join(', '),
+      label: used.map((axis) => `${axis.name} = ${printOnAxis(axes[axis.name], axis)}`).join(', '),
       nSeeds: runs.length,
       settings: grid.axes.length > 0 ? settingsIn(() => scopeAt(index)) : {},
       values: { ...axes, ...Object.fromEntries(means) },
