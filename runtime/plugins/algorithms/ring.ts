@@ -32,6 +32,9 @@ side. On all other networks, the ring goes from node to node, which is the order
 then on the same switch, and on a fat-tree or BiGraph, two messages of a step never share a link. The ring of the MultiTree authors uses another
 switch in each step instead, so every step has the longest path.
 
+**Irregular graphs** If that order shares links or takes a slow cable, a single ring also tries a walk around the widest spanning tree, which uses no link
+twice. The faster one runs. Grids, full meshes, networks with nodes, placed jobs, \`order: rank\` and \`run\` in a body keep their order.
+
 The ring only sends in one direction. It uses a quarter of the links of a 2D torus, and one NIC per node of GPUs.
 
 **Channels** NCCL runs one ring per NIC. With \`channels: 8\`, there are eight rings, each with 1/8 of the message; between nodes
