@@ -4,6 +4,7 @@ import { type BackgroundCheck, perExperiment } from './background-checks.ts';
 import { checkChunkSizes } from './chunk-sizes.ts';
 import { proveDeclaredAlgorithms } from './declared-algorithms.ts';
 import { checkFitOnGraph } from './fit-on-graph.ts';
+import { checkGroupEngines } from './group-engines.ts';
 import { checkLinkClasses } from './link-classes.ts';
 import { proveAlgorithms } from './prove-algorithms.ts';
 import { checkReplacedAlgorithms } from './replaced-algorithms.ts';
@@ -17,6 +18,7 @@ export const BACKGROUND_CHECKS: readonly BackgroundCheck[] = [
   perExperiment(checkRunTime),
   perExperiment(proveAlgorithms),
   proveDeclaredAlgorithms,
+  perExperiment(checkGroupEngines),
   perExperiment(checkChunkSizes),
   perExperiment(checkFitOnGraph),
   perExperiment(checkLinkClasses),

@@ -107,7 +107,7 @@ function* proveOnAnyNodes(
   pair: Pair & { readonly collective: Collective },
   catalog: Catalog,
 ): Generator<void, Finding | undefined, void> {
-  const whole = pair.ranks && pair.algorithm.body && smallNetwork(pair.topology, catalog);
+  const whole = pair.ranks && smallNetwork(pair.topology, catalog);
   const ofGroup = whole && pair.ranks && placedNetwork(whole, pair.ranks);
   if (pair.ranks && !ofGroup) return undefined;
   const found = yield* prove(pair, catalog, ofGroup);
@@ -128,8 +128,10 @@ function* prove(
   const kind = validKind('algorithm', pair.algorithm, catalog);
   // Another check reports a collective that the algorithm lacks, unless a workload leaves it to other algorithms.
   if (!kind || (kind.descriptor.collectiveOf && noWayFor(collective, kind.descriptor, kind.values))) return undefined;
-  if (takesShortWay(pair, catalog)) return undefined;
-  const tooLarge = tooLargeSchedule(pair, catalog);
+  // Fast paths and size limits are known for the whole topology only.
+  const isBuiltInGroup = pair.ranks !== undefined && !pair.algorithm.body;
+  if (isBuiltInGroup ? kind.descriptor.candidates : takesShortWay(pair, catalog)) return undefined;
+  const tooLarge = isBuiltInGroup ? undefined : tooLargeSchedule(pair, catalog);
   // Without an all-reduce there is no schedule to prove.
   if (tooLarge || (infoOf(collective).madeBy && !kind.descriptor.collectiveOf)) return tooLarge;
   const built = yield* buildPair(pair, catalog, given);

@@ -4,6 +4,7 @@ import { LOWER_BOUND } from '../editor/hints/lower-bound.ts';
 import { CHUNKS } from './chunk-sizes.ts';
 import { DECLARED } from './declared-algorithms.ts';
 import { FIT } from './fit-on-graph.ts';
+import { GROUP_ENGINE } from './group-engines.ts';
 import type { PortableWork } from './portable-work.ts';
 import { PROOF } from './prove-algorithms.ts';
 import { REPLACEMENT } from './replaced-algorithms.ts';
@@ -19,6 +20,7 @@ export const WORKS = [
   CHUNKS,
   FIT,
   REPLACEMENT,
+  GROUP_ENGINE,
   ESTIMATE,
   LOWER_BOUND,
 ] as readonly PortableWork<unknown, unknown>[];

@@ -1,5 +1,6 @@
 /** The vertices of a placed network that its job can use. */
 import type { Network } from '../../api/network.ts';
+import { placedVertices } from './placed-network.ts';
 
 /** Returns whether a vertex is an idle rank. These follow the switches, and precede the switches of fallback paths. */
 export function idleRankTest({ shape, placement }: Network): (vertex: number) => boolean {
@@ -35,6 +36,15 @@ export function verticesBetweenRanks(
     }
   }
   return used;
+}
+
+/** `undefined` for a lone job, and for a group that is only connected through the ranks of other groups. */
+export function verticesWithoutOtherGroups(network: Network): ReadonlySet<number> | undefined {
+  const { whole, ranks, busyRanks = ranks } = network.placement!;
+  if (busyRanks.length === ranks.length) return undefined;
+  const busy = new Set(busyRanks);
+  const inWhole = placedVertices(whole.shape, ranks);
+  return verticesBetweenRanks(network, (vertex) => vertex >= ranks.length && busy.has(inWhole[vertex]));
 }
 
 /** Whether the idle ranks lie on a grid, whose routers forward messages. GPUs have none. */

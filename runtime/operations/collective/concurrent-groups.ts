@@ -14,6 +14,9 @@ import { changedNetwork, type RunChange } from './run-change.ts';
 
 export type GroupResult = Extract<PointResult, { readonly ok: true }>;
 
+export const slowestOf = (results: readonly GroupResult[]): GroupResult =>
+  results.reduce((slowest, one) => ((one.metrics.time ?? 0) > (slowest.metrics.time ?? 0) ? one : slowest));
+
 export interface ConcurrentGroups {
   readonly routed: readonly SizedJob[];
   readonly sharesLinks: boolean;

@@ -2,7 +2,7 @@
 import { type Catalog, defineTopology } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
 import { withSharedLinks } from '../../networks/jobs/fallback-paths.ts';
-import { placedCluster, placedNetwork, placedShape, placedVertices } from '../../networks/jobs/placed-network.ts';
+import { placedCluster, placedGroup, placedShape, placedVertices } from '../../networks/jobs/placed-network.ts';
 
 /** With a space, so that no other kind has this name. */
 const SOME_RANKS = 'some ranks';
@@ -14,7 +14,13 @@ export const withRanks = (network: KindValue, ranks: readonly number[], keepsRou
   category: 'topology',
   kind: SOME_RANKS,
   label: network.label,
-  args: { network, ranks, keepsRoutes, sharing: [], forwards: false },
+  args: { network, ranks, keepsRoutes, sharing: [], busyRanks: [], forwards: false },
+});
+
+/** For a result of `withRanks` that is one of several groups. `busyRanks` are the ranks of all of them. */
+export const withBusyRanks = (placed: KindValue, busyRanks: readonly number[]): KindValue => ({
+  ...placed,
+  args: { ...placed.args, busyRanks },
 });
 
 /** For a result of `withRanks`. `sharing`: by link, among how many collectives its bandwidth is divided. */
@@ -37,6 +43,7 @@ export const someRanks = defineTopology({
     ranks: { kind: 'count', list: true, doc: '' },
     keepsRoutes: { kind: 'boolean', doc: '' },
     forwards: { kind: 'boolean', doc: '' },
+    busyRanks: { kind: 'count', list: true, doc: '' },
     sharing: { kind: 'count', list: true, doc: '' },
   },
   fabric: ({ network, ranks, keepsRoutes }) =>
@@ -44,8 +51,8 @@ export const someRanks = defineTopology({
   shape: ({ network, ranks }) => placedShape(network.descriptor.shape(network.values), ranks),
   cluster: ({ network, ranks, sharing }) =>
     sharing.length > 0 ? undefined : placedCluster(network.descriptor.cluster?.(network.values), ranks),
-  build({ network, ranks, sharing, forwards }) {
-    const job = placedNetwork(network.descriptor.build(network.values), ranks);
+  build({ network, ranks, busyRanks, sharing, forwards }) {
+    const job = placedGroup(network.descriptor.build(network.values), ranks, busyRanks);
     const placed = forwards ? { ...job, placement: undefined } : job;
     return sharing.length === 0 ? placed : withSharedLinks(placed, sharing);
   },
