@@ -51,7 +51,8 @@ export function readDataFiles(shared: LangiumSharedCoreServices, catalogs: Catal
       for (const { uri, param } of paths) {
         const address = uri.toString();
         // A data set accepts the code page for which a measurement has refused the same file.
-        if (texts.has(address) && !(param?.isLarge && isCodePageError(texts.get(address)))) continue;
+        const decodesItself = param?.isLarge || param?.takesCodePage;
+        if (texts.has(address) && !(decodesItself && isCodePageError(texts.get(address)))) continue;
         const form = encoded.includes(address) ? UNDECODED : (param ?? {});
         if (param?.isTorch && !isActive(shared, document.uri)) {
           withoutModels.add(document);

@@ -3,6 +3,7 @@
 import { type LangiumDocument, type LangiumDocuments, URI, UriUtils } from 'langium';
 import type { Catalog } from '../runtime/api/descriptor.ts';
 import type { RunInput } from '../runtime/api/run-input.ts';
+import { isUndecoded } from '../runtime/base/files/undecoded-text.ts';
 import { hashText } from '../runtime/base/text/hash-text.ts';
 import { modulesOfModel, pathsOfData } from './data-files.ts';
 import { fileTextsOf } from './file-texts.ts';
@@ -28,7 +29,7 @@ export function documentInputs(main: LangiumDocument, documents: LangiumDocument
       // The values of these parameters are encoded, or refer to the file.
       const isText =
         !param?.isBinary && !param?.isLarge && !param?.digest && !param?.isTorch && text.length <= MOST_CHARACTERS;
-      const content = isText ? { text } : { hash: hashOf(text, catalog) };
+      const content = isText && !isUndecoded(text) ? { text } : { hash: hashOf(text, catalog) };
       const modules = Object.entries(modulesOfModel(document, String(uri)) ?? {}).map(([url, hash]) => [
         pathOf(URI.parse(url)),
         hash,

@@ -14,6 +14,7 @@ import type { AllReduceSpec } from '../../runtime/api/run.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
 import { dependsOnSize } from '../../runtime/bodies/functions/message-size.ts';
 import { withDelegate } from '../../runtime/bodies/with-delegate.ts';
+import { withRealSwitches } from '../../runtime/bodies/with-real-switches.ts';
 import { formsOf } from '../../runtime/collectives/build/planning-forms.ts';
 import { EXECUTION_RULES } from '../../runtime/collectives/schedule/execution-rules.ts';
 import { lostPaths } from '../../runtime/collectives/schedule/lost-paths.ts';
@@ -53,7 +54,8 @@ export async function schedule(
   options: ScheduleOptions,
   environment: Environment,
 ): Promise<ExitCode> {
-  const spec = withDelegate(await readSpec(algorithm, options, environment), environment.catalog);
+  const given = withDelegate(await readSpec(algorithm, options, environment), environment.catalog);
+  const spec = withRealSwitches(given, environment.catalog);
   if (options.format === 'pytorch') return writeProgram(spec, options, environment);
   const { network, schedule: found } = shownOf(spec, options, environment);
   const { chunk, show, format } = options;
@@ -93,7 +95,7 @@ export async function schedule(
     await writeAll(written, stdout);
     return 0;
   }
-  const steps = stepsOf(built, chunk, network);
+  const steps = stepsOf(built, chunk, format === 'json' || built.hasPinnedPaths ? network : undefined);
   if (format === 'json') {
     const { nRanks, nSwitches = 0, nChunks, nSteps, stepsPerPhase, lockstep = false } = built;
     const about = { title, nRanks, nSwitches, nChunks, nSteps, stepsPerPhase, lockstep, rules: EXECUTION_RULES };

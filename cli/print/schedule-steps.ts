@@ -11,13 +11,13 @@ export interface ShownTransfer {
   readonly dst: number;
   /** A further chunk that it waits for. */
   readonly after?: number;
-  /** The vertices of a pinned path, from `src` to `dst`. */
+  /** The vertices of the path that the algorithm has pinned or planned, from `src` to `dst`. */
   readonly path?: readonly number[];
 }
 
-/** The transfers of each step; with `chunk`, only its transfers. Pinned paths need the `network`. */
+/** The transfers of each step; with `chunk`, only its transfers. With `network`, they have their paths. */
 export function stepsOf(schedule: Schedule, chunk?: number, network?: Network): readonly (readonly ShownTransfer[])[] {
-  const linksOf = network && schedule.hasPinnedPaths && createLinksOf(network, schedule);
+  const linksOf = network && schedule.paths && createLinksOf(network, schedule);
   return Array.from({ length: schedule.nSteps }, (_, step) => {
     const transfers: ShownTransfer[] = [];
     const keep =

@@ -12,6 +12,7 @@ import type {
   PointKinds,
   ScheduleAnswer,
 } from '../../../runtime/api/network-picture.ts';
+import { withRealSwitches } from '../../../runtime/bodies/with-real-switches.ts';
 import type { Catalogs } from '../../catalogs.ts';
 import { writtenBandwidthUnit } from '../../semantics/lines/written-unit.ts';
 import { mistakeAt } from './mistake-at.ts';
@@ -92,8 +93,9 @@ export function chosen(
     points.findIndex((point) => (experiment ?? point.experiment) === point.experiment && isOf(point, shown));
   const shown = all.find(({ title }) => title === variant) ?? all.find((one) => pointOn(one) >= 0) ?? all[0];
   const point = shown ? pointOn(shown) : -1;
+  const line = shown && { topology: shown.topology, algorithm: shown.algorithm ?? points[point]?.algorithm };
   return {
-    shown,
+    shown: line && { ...shown, topology: withRealSwitches(line, catalogs(document)).topology },
     variants: all.map(({ title }) => title),
     ...(experiment !== undefined && { experiment }),
     ...(point >= 0 && { point }),

@@ -32,7 +32,7 @@ export interface FolderEntry {
   readonly isDirectory: boolean;
 }
 
-export interface FileForm extends Pick<Param, 'isBinary' | 'isLarge' | 'takesFolder' | 'digest'> {
+export interface FileForm extends Pick<Param, 'isBinary' | 'isLarge' | 'takesFolder' | 'takesCodePage' | 'digest'> {
   /** Whether a text stays undecoded, because an argument names its encoding. */
   readonly keepsBytes?: boolean;
 }
@@ -50,7 +50,7 @@ const PACKED = /\.(gz|bz2|zst|zip)$/i;
 export async function readSource(
   files: FileAccess,
   uri: string,
-  { isBinary, isLarge, takesFolder, keepsBytes }: FileForm,
+  { isBinary, isLarge, takesFolder, takesCodePage, keepsBytes }: FileForm,
 ): Promise<{ readonly source: Source; readonly isFolder: boolean }> {
   const joined = takesFolder ? await folderText(files, uri, MOST_LARGE_CHARACTERS) : undefined;
   if (joined !== undefined) return { source: joined, isFolder: true };
@@ -58,7 +58,7 @@ export async function readSource(
   try {
     if (isText) return { source: await files.readText(uri), isFolder: false };
   } catch (error) {
-    if (!isLarge || !isCodePageError(error)) throw error;
+    if (!(isLarge || takesCodePage) || !isCodePageError(error)) throw error;
   }
   return { source: await files.readBytes(uri), isFolder: false };
 }

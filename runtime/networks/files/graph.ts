@@ -15,7 +15,7 @@ export interface Graph {
   readonly hostOfRank?: readonly number[];
   /** The vertex that joins the hosts, if these differ in size or their ranks are not consecutive. */
   readonly switchBetweenHosts?: number;
-  /** The graph with all switches and cables of the file, if some were merged. */
+  /** The graph with all switches and cables of the file, if its format merges them. */
   readonly unmerged?: Graph;
   /** PCIe of a server whose GPUs are all connected without it. Its switches are numbered after all other vertices. */
   readonly omittedPcie?: Pick<Graph, 'nSwitches' | 'links'>;

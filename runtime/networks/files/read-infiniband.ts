@@ -6,7 +6,7 @@
 import { FileError } from '../../base/files/file-error.ts';
 import { bothWays, type Graph, type GraphLink } from './graph.ts';
 import { type GraphFormat, isText } from './graph-format.ts';
-import { joinSwitches } from './join-switches.ts';
+import { mergeable } from './merge/merge-graph.ts';
 import { inNaturalOrder } from './natural-order.ts';
 
 export const INFINIBAND: GraphFormat = {
@@ -96,7 +96,7 @@ export function readInfiniband(text: string): Graph {
   });
   const ranksPerNode = adaptersPerHost(ranks);
   const notes = [...(ranks.length === 1 ? [ALONE] : []), ...(unknown.size > 0 ? [leftOut(unknown)] : [])];
-  return joinSwitches({
+  return mergeable({
     nRanks: ranks.length,
     nSwitches: switches.length,
     names: [...ranks, ...switches].map(({ name }) => name),

@@ -11,6 +11,8 @@ import type { AllReduceSpec } from '../../api/run.ts';
 import type { Transfers } from '../../api/schedule.ts';
 import { formatNumber } from '../../base/units/format.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
+import { withDelegate } from '../../bodies/with-delegate.ts';
+import { withRealSwitches } from '../../bodies/with-real-switches.ts';
 import type { TracedMessages } from '../../engines/chrome-trace.ts';
 import { analyticTrace } from '../../engines/run-trace.ts';
 import { type Arranged, inverse } from '../../networks/arrange/arrange.ts';
@@ -61,7 +63,7 @@ function messagesOf(
   const traced = winner.traced();
   if (!traced.ok) return traced;
   const { onFabric } = winner;
-  const topology = prepareKind(catalog, 'topology', spec.topology);
+  const topology = prepareKind(catalog, 'topology', withRealSwitches(withDelegate(spec, catalog), catalog).topology);
   if (!topology.ok) return topology;
   const { run, order, runnable, size } = traced.value;
   const written = runnable.written();

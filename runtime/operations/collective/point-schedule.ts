@@ -9,6 +9,7 @@ import type { AllReduceSpec } from '../../api/run.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { withDelegate } from '../../bodies/with-delegate.ts';
+import { withRealSwitches } from '../../bodies/with-real-switches.ts';
 import { checkScheduleSize } from '../../collectives/schedule/size-limit.ts';
 import { splitIntoChannels } from '../../collectives/schedule/split-into-channels.ts';
 import { arranged, withBandwidths } from '../../networks/arrange/arrange.ts';
@@ -42,7 +43,7 @@ export function pointSchedule(
   given: AllReduceSpec,
   { inChannels = false }: { readonly inChannels?: boolean } = {},
 ): Prepared<PointSchedule> {
-  const spec = withDelegate(given, catalog);
+  const spec = withRealSwitches(withDelegate(given, catalog), catalog);
   const { topology, size, collective, imbalance = 1 } = spec;
   if (spec.messages) return failed({ code: 'run/file', message: 'a list of messages can only be written as a trace' });
   if (spec.across) return failed(NO_SINGLE_SCHEDULE);

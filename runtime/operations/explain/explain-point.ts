@@ -14,6 +14,7 @@ import type { ExplanationDetails, TopologyLines } from '../../api/point-details.
 import type { AllReduceSpec } from '../../api/run.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { withDelegate } from '../../bodies/with-delegate.ts';
+import { withRealSwitches } from '../../bodies/with-real-switches.ts';
 import { networkPlot } from '../../charts/network/network-plot.ts';
 import { vertexNames } from '../../networks/routing/fabric-of.ts';
 import type { Winner } from '../collective/prepare-collective.ts';
@@ -45,7 +46,7 @@ export function explainPoint(
   { lines = {}, isDrawn, rivalSets, onProgress }: ExplainOptions = {},
 ): Prepared<ExplanationDetails> {
   onProgress?.({ done: 0, total: MAX_SIMULATIONS });
-  const spec = withDelegate(given, catalog);
+  const spec = withRealSwitches(withDelegate(given, catalog), catalog);
   const baseline = runBaseline(catalog, spec);
   if (!baseline.ok) return baseline;
   const { result, topology, network, use, levels, trialOf, nSteps } = baseline.value;

@@ -6,11 +6,11 @@ import type { Network } from '../../api/network.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { Metrics } from '../../api/run.ts';
 import { bisectionOf } from '../../collectives/bounds/bisection/bisection.ts';
-import { fabricOf, withAllSwitches } from '../../networks/routing/fabric-of.ts';
+import { fabricOf, withAllCables } from '../../networks/routing/fabric-of.ts';
 
 /** Builds the network only if one of the `requested` metrics has no closed form. */
 export function hardwareOf(topology: BoundKind<TopologyDescriptor>, requested: Experiment['metrics']): Metrics {
-  const { descriptor, values } = withAllSwitches(fabricOf(topology).cables);
+  const { descriptor, values } = withAllCables(fabricOf(topology).cables);
   const { nRanks, nSwitches, nLinks, oneWay, diameter } = descriptor.shape(values);
   let built: Network | undefined;
   const network = (): Network => {

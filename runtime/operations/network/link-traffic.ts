@@ -4,6 +4,7 @@ import type { Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { runToEnd } from '../../base/numbers/run-to-end.ts';
 import { withDelegate } from '../../bodies/with-delegate.ts';
+import { withRealSwitches } from '../../bodies/with-real-switches.ts';
 import { chunksPerLink } from '../../collectives/schedule/cable-traffic.ts';
 import { checkMessages } from '../../collectives/schedule/size-limit.ts';
 import { linkShares } from '../../engines/fabric/routed-job.ts';
@@ -30,7 +31,7 @@ export function createTrafficCounter(catalog: Catalog): (spec: AllReduceSpec) =>
   const collectives = createCollectives(catalog);
   const run = createAllReduceRunner(catalog);
   return (given) => {
-    const spec = withDelegate(given, catalog);
+    const spec = withRealSwitches(withDelegate(given, catalog), catalog);
     if (spec.across) {
       let winner: Winner | undefined;
       const result = run(spec, (found) => {

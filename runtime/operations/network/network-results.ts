@@ -11,6 +11,7 @@ import { isOperation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { AllReduceSpec, RunSpec, StepSpec } from '../../api/run.ts';
 import { createLruCache } from '../../base/numbers/lru-cache.ts';
+import { withRealSwitches } from '../../bodies/with-real-switches.ts';
 import { withFallbackPaths } from '../../networks/jobs/fallback-paths.ts';
 import { fabricOf, withAllSwitches } from '../../networks/routing/fabric-of.ts';
 import { withParts } from '../collective/part-runner.ts';
@@ -61,7 +62,8 @@ export function createNetworkResults(
     return step.ok ? step : {};
   }
 
-  return (spec, result) => {
+  return (given, result) => {
+    const spec = isOperation('allreduce', given) ? given : withRealSwitches(given, catalog);
     if (!result.ok || !spec.topology) return result;
     const topology = prepareKind(catalog, 'topology', spec.topology);
     if (!topology.ok) return result;

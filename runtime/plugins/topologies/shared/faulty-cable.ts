@@ -20,8 +20,16 @@ export type Inner = BoundKind<TopologyDescriptor>;
 export const shapeOf = ({ descriptor, values }: Inner): NetworkShape => descriptor.shape(values);
 export const builtOf = ({ descriptor, values }: Inner): Network => descriptor.build(values);
 
+/** `a` and `b` keep their meaning if a run separates merged switches. */
+export function linksOfCable(network: Network, a: number, b: number): readonly number[] {
+  const { from, to, mergedVertices } = network;
+  if (!mergedVertices) return linksBetween(network, a, b);
+  const joins = (tail: number, head: number): boolean => mergedVertices[tail] === a && mergedVertices[head] === b;
+  return [...from.keys()].filter((link) => joins(from[link], to[link]) || joins(to[link], from[link]));
+}
+
 export function otherLinks(network: Network, a: number, b: number): number[] {
-  const gone = new Set(linksBetween(network, a, b));
+  const gone = new Set(linksOfCable(network, a, b));
   return [...network.from.keys()].filter((link) => !gone.has(link));
 }
 
@@ -42,7 +50,7 @@ export function checkEnds(network: Inner, from: number, to: number): readonly Fi
     return [{ code, message, param: wrong }];
   }
   const whole = builtOf(network);
-  if (linksBetween(whole, from, to).length > 0) return [];
+  if (linksOfCable(whole, from, to).length > 0) return [];
   const message = `there is no cable between ${from} and ${to} in \`${network.label}\``;
   const numbers =
     nSwitches > 1 ? `switches have the numbers ${nRanks} to ${last}` : `the switch has the number ${last}`;

@@ -1,0 +1,21 @@
+/** Some tables list each cable from both ends. `b,a` after `a,b` is the same cable, unless both rows have a speed. */
+import { groupBy } from '../../../base/group-by.ts';
+import type { Graph, GraphLink } from '../graph.ts';
+
+export function withoutMirroredRows(graph: Graph): Graph {
+  const unpaired = new Map<string, GraphLink[]>();
+  const omittedLines = new Set<number>();
+  let note: string | undefined;
+  for (const [link, opposite] of groupBy(graph.links, ({ line }) => line).values()) {
+    // A directed row has a single link.
+    if (!opposite) continue;
+    const earlier = unpaired.get(`${link.to} ${link.from}`)?.shift();
+    const key = `${link.from} ${link.to}`;
+    if (!earlier) unpaired.set(key, [...(unpaired.get(key) ?? []), link]);
+    else if (link.bandwidth === undefined) omittedLines.add(link.line);
+    else if (earlier.bandwidth === undefined) omittedLines.add(earlier.line);
+    else note ??= `line ${link.line} reverses line ${earlier.line}, and counts as a second cable; list each cable once`;
+  }
+  const links = graph.links.filter(({ line }) => !omittedLines.has(line));
+  return { ...graph, links, ...(note && { notes: [...(graph.notes ?? []), note] }) };
+}

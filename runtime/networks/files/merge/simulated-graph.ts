@@ -1,0 +1,28 @@
+/** Selects the form in which the graph of a file is simulated: merged, with its real switches, or cable by cable. */
+import { KEPT_APART, type KeptApart } from '../../../api/network.ts';
+import type { Graph } from '../graph.ts';
+import { type MergedGraph, mergeCables, mergeGraph } from './merge-graph.ts';
+
+export interface MergeValues {
+  /** B/s of the links without their own; 0 if it is not given. */
+  readonly bandwidth: number;
+  readonly mergeSwitches?: boolean;
+  readonly [KEPT_APART]?: KeptApart;
+}
+
+/** `mergedVertices` has the meaning of `Network.mergedVertices`. */
+export interface SimulatedGraph extends MergedGraph {
+  readonly canMerge: boolean;
+}
+
+export function simulatedGraph(read: Graph, values: MergeValues): SimulatedGraph {
+  if (!read.unmerged) return { graph: read, canMerge: false };
+  const links = read.unmerged.links.map((link) => ({ ...link, bandwidth: link.bandwidth ?? values.bandwidth }));
+  const listed = { ...read.unmerged, links };
+  const { mergedVertices, ...merged } = mergeGraph(listed);
+  const canMerge = merged.merging !== undefined;
+  if (values.mergeSwitches === false) return { graph: listed, canMerge };
+  if (values[KEPT_APART] === 'cables') return { graph: listed, mergedVertices, canMerge };
+  if (values[KEPT_APART] === 'switches') return { ...mergeCables(listed), mergedVertices, canMerge };
+  return { ...merged, canMerge };
+}

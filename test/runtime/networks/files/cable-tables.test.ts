@@ -1,0 +1,81 @@
+/** A table of cables is the network that it lists: random networks in several spellings, with every built-in algorithm. */
+import assert from 'node:assert/strict';
+import type { KindValue } from '../../../../runtime/api/expr.ts';
+import type { Experiment } from '../../../../runtime/api/plan.ts';
+import { completeKind } from '../../../../runtime/bodies/complete-kind.ts';
+import { createExpansion } from '../../../../runtime/operations/expand.ts';
+import { createPointRunner } from '../../../../runtime/operations/run-point.ts';
+import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import { seededStream } from '../../../seeded.ts';
+import { bySize, IS_EXHAUSTIVE, itLong } from '../../../size.ts';
+import { planBeside } from './plan-beside.ts';
+import { asBody, asTable, cutBounds, inHalves, randomCables, USUAL_SPEED } from './random-cables.ts';
+
+/** Without the algorithms that only run a file or other algorithms. */
+const ALGORITHMS = builtinCatalog.kinds
+  .filter((kind) => kind.category === 'algorithm' && !kind.delegateFor && !kind.params.file)
+  .map(({ name }) => completeKind({ category: 'algorithm', kind: name, label: name, args: {} }, builtinCatalog));
+
+/** These take most of the time, so only an exhaustive run tries them on every network. */
+const SLOW = ['best', 'treePacking'];
+
+const ROUTINGS = ['inTurn', 'ecmp', 'spray', 'inOrder'];
+
+const OPERATIONS = [
+  { line: 'allreduce 1 GB on net using direct', bound: 'allreduce' },
+  { line: 'alltoall 1 GB on net using direct', bound: 'alltoall' },
+  { line: 'train quadratic([1]) with sgd(0.1) across team on net using direct for 1 steps', bound: 'allreduce' },
+] as const;
+
+const run = createPointRunner(builtinCatalog);
+
+/** s at each point, or the code of its failure. */
+function timesOf(experiment: Experiment, algorithm: KindValue): readonly (number | string)[] {
+  const { nPoints, specAt } = createExpansion(experiment);
+  return Array.from({ length: nPoints }, (_, point) => {
+    const result = run({ ...specAt(point, 0), algorithm });
+    return result.ok ? Number((result.metrics.time ?? result.metrics.wallClock)?.toPrecision(9)) : result.failure.code;
+  });
+}
+
+describe('random tables of cables', () => {
+  for (let nth = 0; nth < bySize({ reduced: 1, complete: 3, exhaustive: 12 }); nth++) {
+    itLong(`network ${nth} has one time in all spellings, and beats no cut`, async () => {
+      const cables = randomCables(seededStream(`cables ${nth}`), nth);
+      const nHosts = new Set(cables.flatMap(({ ends }) => ends.filter((end) => end.startsWith('host')))).size;
+      const tables = {
+        'all.csv': asTable(cables),
+        'slow.csv': asTable(cables, USUAL_SPEED),
+        'halves.csv': asTable(inHalves(cables)),
+      };
+      const lines = OPERATIONS.map(
+        ({ line }, i) => `
+        experiment merged${i} { ${line}  vary net = [inColumn, asArgument, halved] }
+        experiment routed${i} { ${line}  vary net = [inColumn, asArgument, written]  routes ${ROUTINGS[nth % 4]} }`,
+      );
+      const experiments = await planBeside(
+        tables,
+        `${asBody('written', cables)}
+        topology inColumn = fromFile("./all.csv")
+        topology asArgument = fromFile("./slow.csv", bandwidth: ${USUAL_SPEED} GB/s)
+        topology halved = fromFile("./halves.csv")
+        workers team = workers(${nHosts}, gradient: 1 GB)
+        ${lines.join('')}`,
+      );
+      const bounds = cutBounds(cables);
+      const algorithms = ALGORITHMS.filter(({ kind }) => IS_EXHAUSTIVE || nth === 0 || !SLOW.includes(kind));
+      const faults: string[] = [];
+      for (const [i, experiment] of experiments.entries()) {
+        const bound = bounds[OPERATIONS[i >> 1].bound];
+        const timed = algorithms.filter((algorithm) => {
+          const times = timesOf(experiment, algorithm);
+          if (new Set(times).size > 1 || times[0] === 'run/failed' || Number(times[0]) < bound * (1 - 1e-8))
+            faults.push(`${experiment.name}, ${algorithm.label}: ${times.join(', ')}; the bound is ${bound}`);
+          return Number(times[0]) > 0;
+        });
+        assert.ok(timed.length >= 4, `only ${timed.length} algorithms ran in ${experiment.name}`);
+      }
+      assert.equal(faults.length, 0, `${faults.join('\n')}\n${tables['all.csv'].replaceAll('\n', ' ')}`);
+    });
+  }
+});

@@ -1,0 +1,17 @@
+/** Plans experiments beside files in memory. */
+import assert from 'node:assert/strict';
+import { createAnalyzer } from '../../../../language/analyze.ts';
+import type { Experiment } from '../../../../runtime/api/plan.ts';
+import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+
+let files: Readonly<Record<string, string>> = {};
+let nFolders = 0;
+
+const analyze = createAnalyzer(builtinCatalog, async (uri) => files[String(uri).split('/').at(-1)!]);
+
+export async function planBeside(tables: typeof files, text: string): Promise<readonly Experiment[]> {
+  files = tables;
+  const { planned, issues } = await analyze(text, `file:///${nFolders++}/a.syncline`);
+  assert.ok(planned, issues.map(({ message }) => message).join('\n'));
+  return planned.plan.experiments;
+}
