@@ -8,6 +8,7 @@ import { ADD_TEST_COMMAND } from '../runtime/api/add-test-request.ts';
 import type { PlannedFile, StoppedExperiment } from '../runtime/api/plan.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
 import type { RunInput } from '../runtime/api/run-input.ts';
+import { TUNE_COMMAND } from '../runtime/api/tuning-request.ts';
 import type { Platform } from './platform.ts';
 import type { PluginSources } from './plugins/plugin-sources.ts';
 
@@ -82,6 +83,7 @@ export function startLanguage(
         commands: [
           RENAME_COMMAND,
           ADD_TEST_COMMAND,
+          TUNE_COMMAND,
           RUN_COMMAND,
           NETWORK_COMMAND,
           REFERENCE_COMMAND,

@@ -9,6 +9,7 @@ import type { ExplanationProgress, RivalSet, SourceLine } from '../runtime/api/e
 import type { PointDetails, Replay } from '../runtime/api/point-details.ts';
 import type { ChartModel, ExperimentReport } from '../runtime/api/report.ts';
 import type { AxisValue } from '../runtime/api/run.ts';
+import type { TuningOffer } from '../runtime/api/tuning-request.ts';
 import type { Zoom } from '../runtime/charts/drawing/shown-chart.ts';
 import type { Difference } from '../runtime/report/updates/difference.ts';
 
@@ -117,6 +118,8 @@ export type ToPanel =
   | { readonly type: 'pointProgress'; readonly nth: number; readonly progress: ExplanationProgress }
   /** The answer to `changes`, with an offer per change. It is empty after `reveal`. */
   | { readonly type: 'offers'; readonly nth: number; readonly offers: readonly ChangeOffer[] }
+  /** The answer to `tune`. */
+  | { readonly type: 'tuning'; readonly action: TuneMessage['action']; readonly offer: TuningOffer }
   /** Opens a point with charts that the page has not asked for. */
   | {
       readonly type: 'openPoint';
@@ -200,9 +203,12 @@ export type FromPanel =
   | { readonly type: 'writeBest' }
   /** Write a `repeat` line to the source, and run the experiment again. */
   | { readonly type: 'writeRepeat' }
+  /** Ask what **Tune each method** would do, or do it. */
+  | { readonly type: 'tune'; readonly action: 'check' | 'apply' }
   /** The charts as they are on the screen: with chosen axes, zoom, hidden series and the earlier run. */
   | { readonly type: 'charts'; readonly models: readonly ChartModel[] }
   /** A PNG in Base64; `null` if the chart does not exist. */
   | { readonly type: 'image'; readonly chart: number; readonly png: string | null };
 
 export type ChangesMessage = Extract<FromPanel, { type: 'changes' }>;
+export type TuneMessage = Extract<FromPanel, { type: 'tune' }>;

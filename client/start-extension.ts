@@ -13,6 +13,7 @@ import { registerApplyChange } from './edits/apply-change.ts';
 import { withoutNeedlessTrace } from './edits/needless-trace.ts';
 import { offerBestValues } from './edits/offer-best-values.ts';
 import { registerNumberSteps } from './edits/step-number.ts';
+import { registerTuneMethods } from './edits/tune-methods.ts';
 import { writeChoice } from './edits/write-choice.ts';
 import { registerExportAlgorithmBox } from './export-algorithm-box.ts';
 import { registerExportMethod } from './export-method.ts';
@@ -122,6 +123,7 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
     createFaultMarks(runs),
     offerBestValues(client, runs),
     registerApplyChange(client, runs),
+    registerTuneMethods(client, runs),
     registerDiagnoseLog(language),
     registerImportTraining(language),
     registerExportAlgorithmBox(language),

@@ -19,7 +19,7 @@ import type { BackgroundChecks } from './background/background-checks.ts';
 import { AT_ONCE } from './background/work-queue.ts';
 import { type Catalogs, toCatalogs } from './catalogs.ts';
 import { ClientSettings } from './client-settings.ts';
-import { SynclineCodeActionProvider } from './editor/actions/code-actions.ts';
+import { type ActionSource, SynclineCodeActionProvider } from './editor/actions/code-actions.ts';
 import { createTestWriter, type TestWriter } from './editor/add-test/write-test.ts';
 import { type AskClient, clientAbilities } from './editor/client-abilities.ts';
 import { SynclineCodeLensProvider } from './editor/code-lens.ts';
@@ -62,6 +62,7 @@ export function createSynclineServices(
   host: Module<LangiumSharedServices, PartialLangiumSharedServices> = {},
   inBackground: Background = { idle: AT_ONCE },
   machine: Machine = { nWorkers: 1 },
+  refactorings: ActionSource = async () => [],
 ): SynclineServices {
   const catalogs = toCatalogs(given);
   const shared = inject(
@@ -78,7 +79,15 @@ export function createSynclineServices(
   const testWriter = createTestWriter(analyzeTrial, format, catalogs);
   const fixAll = createFixAll(analyzeTrial, format);
   const codeActions = () =>
-    new SynclineCodeActionProvider(catalogs, client, createFixTrial(analyzeTrial), fixAll, testWriter);
+    new SynclineCodeActionProvider(
+      catalogs,
+      client,
+      createFixTrial(analyzeTrial),
+      fixAll,
+      testWriter,
+      (document, params) =>
+        refactorings(document, params, { client: client(), catalog: catalogs(document), analyze: analyzeTrial }),
+    );
   const syncline: LangiumServices = inject(
     createDefaultModule({ shared }),
     SynclineGeneratedModule,

@@ -4,8 +4,9 @@ import type { LSPClient } from '@codemirror/lsp-client';
 import { askOfPoint, askWorker, createWorkerReader } from '../browser/ask-workers.ts';
 import { runPointsInWorkers } from '../browser/run-points.ts';
 import { sweepInWorkers } from '../browser/sweep-in-workers.ts';
-import type { ChangesMessage, FromPanel, ResultsView, ToPanel } from '../client/messages.ts';
+import type { ChangesMessage, FromPanel, ResultsView, ToPanel, TuneMessage } from '../client/messages.ts';
 import { answerChanges, refuseChanges } from '../client/panel/answer-changes.ts';
+import { answerTuning, refuseTuning } from '../client/panel/answer-tuning.ts';
 import { createPageCharts } from '../client/panel/page-charts.ts';
 import { createChartRedrawer } from '../client/panel/redraw-charts.ts';
 import { storedPoint } from '../client/panel/stored-point.ts';
@@ -23,6 +24,7 @@ import {
 } from '../runtime/api/point-details.ts';
 import type { ClaimResult } from '../runtime/api/report.ts';
 import type { RerunPlan } from '../runtime/api/training-explanation.ts';
+import type { TuningOffer } from '../runtime/api/tuning-request.ts';
 import {
   foundValuesOf,
   OFFERED_REPEAT,
@@ -128,6 +130,8 @@ export function createResults({
     else if (message.type === 'revealLink') void revealLink(run, message);
     else if (message.type === 'changes') {
       void offersOf(run, message).then((offers) => frame.post({ type: 'offers', nth: message.nth, offers }));
+    } else if (message.type === 'tune') {
+      void tune(run, message).then((offer) => frame.post({ type: 'tuning', action: message.action, offer }));
     } else if (message.type === 'compareFile') {
       void import('./difference.ts').then(({ showDifference }) => showDifference(text, editor.text()));
     } else if (message.type === 'details') {
@@ -219,6 +223,22 @@ export function createResults({
         found && !found.file ? onReveal(found.place.startLine + 1) : revealLink(run, message.changes[0].source),
       edit,
       run: () => onRunAgain(run.experiment.name),
+    });
+  }
+
+  async function tune({ file, experiment }: Current, { action }: TuneMessage): Promise<TuningOffer> {
+    if (editor.file() !== file) return refuseTuning('Another file is open.');
+    return answerTuning(action, {
+      uri: uriOf(file),
+      experiment: experiment.name,
+      text: editor.text,
+      ask: (request, question) => client.request(request, question),
+      edit(edits) {
+        // Undo then applies to the edit.
+        editor.view.focus();
+        return edit(edits);
+      },
+      run: onRunAgain,
     });
   }
 

@@ -70,7 +70,7 @@ const selectionOf = ({ startLine, startCharacter, endLine, endCharacter }: Place
   new vscode.Range(startLine, startCharacter, startLine, endLine === startLine ? endCharacter : startCharacter);
 
 /** The editor gets the focus, so that *Undo* applies to the edit. */
-async function editInView(document: vscode.TextDocument, edits: readonly vscode.TextEdit[]): Promise<boolean> {
+export async function editInView(document: vscode.TextDocument, edits: readonly vscode.TextEdit[]): Promise<boolean> {
   if (!(await vscode.workspace.applyEdit(workspaceEdit(document.uri, edits)))) return false;
   const [{ range, newText }] = edits;
   const end = document.positionAt(document.offsetAt(range.start) + newText.length);

@@ -101,6 +101,14 @@ export function paintChunks(
     const [x, y] = [middleX - offset * Math.sin(angle), middleY + offset * Math.cos(angle)];
     context.fillStyle = isFaulty ? faultColour(theme) : transferColour(theme, adds);
     context.fillRect(x - half, y - half, 2 * half, 2 * half);
+    if (isFaulty) {
+      // On a short cable, the chunk hides the dashes.
+      context.lineWidth = CABLE_WIDTH.single / k;
+      context.strokeStyle = theme.foreground;
+      context.beginPath();
+      context.arc(x, y, 1.8 * half, 0, 2 * Math.PI);
+      context.stroke();
+    }
     if (k < 34) continue;
     context.fillStyle = theme.background;
     context.fillText(label, x, y);

@@ -77,6 +77,7 @@ const schema = v.variant('type', [
   v.strictObject({ type: v.literal('saveChart'), chart: count }),
   v.strictObject({ type: v.literal('writeBest') }),
   v.strictObject({ type: v.literal('writeRepeat') }),
+  v.strictObject({ type: v.literal('tune'), action: v.picklist(['check', 'apply']) }),
   v.strictObject({ type: v.literal('saveData') }),
   v.strictObject({ type: v.literal('savePoint'), axes, format: v.exactOptional(v.literal('trace')) }),
   v.strictObject({

@@ -9,6 +9,7 @@ import type { ChartChoice } from '../../runtime/api/chart.ts';
 import type { ExplanationProgress } from '../../runtime/api/explanation.ts';
 import type { PointDetails } from '../../runtime/api/point-details.ts';
 import type { ChartModel } from '../../runtime/api/report.ts';
+import { TUNE_COMMAND, type TuningOffer } from '../../runtime/api/tuning-request.ts';
 import type { EarlierChart, FirstView, FromPanel, ResultsView, ToPanel } from '../messages.ts';
 import { createPageCharts, type ShownCharts } from './page-charts.ts';
 import { freshNonce, panelHtml } from './panel-html.ts';
@@ -32,7 +33,19 @@ export type OpenMessage = Extract<ToPanel, { type: 'openPoint' | 'explain' }>;
 /** Actions of the user in the panel. */
 export type PanelRequest = Exclude<
   FromPanel,
-  { type: 'ready' | 'received' | 'drawn' | 'image' | 'charts' | 'drawChart' | 'details' | 'closePoint' | 'changes' }
+  {
+    type:
+      | 'ready'
+      | 'received'
+      | 'drawn'
+      | 'image'
+      | 'charts'
+      | 'drawChart'
+      | 'details'
+      | 'closePoint'
+      | 'changes'
+      | 'tune';
+  }
 >;
 
 export interface ResultsPanelOptions {
@@ -131,6 +144,10 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
       void vscode.commands
         .executeCommand<readonly ChangeOffer[]>(CHANGES_COMMAND, options.source, options.experiment, message)
         .then((offers) => post({ type: 'offers', nth: message.nth, offers }));
+    } else if (message.type === 'tune') {
+      void vscode.commands
+        .executeCommand<TuningOffer>(TUNE_COMMAND, String(options.source), options.experiment, message.action)
+        .then((offer) => isDisposed || post({ type: 'tuning', action: message.action, offer }));
     } else if (message.type === 'drawChart') {
       const { nth, chart, choice, earlier } = message;
       void options.redraw(chart, choice, earlier).then((model) => post({ type: 'chart', nth, model }));

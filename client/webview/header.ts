@@ -2,27 +2,33 @@
 
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { OFFERED_REPEAT } from '../../runtime/api/write-request.ts';
+import { countWords } from '../../runtime/base/text/count-words.ts';
 import type { Headline } from '../../runtime/report/notes/headline.ts';
 import { percentDone } from '../../runtime/report/unfinished/percent-done.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
+import type { TuneButton } from './answer/tune-button.ts';
 import { element, withBoldNames } from './element.ts';
 import { offersRepeat } from './offers-repeat.ts';
-import { createSentenceList } from './sentence-list.ts';
+import { createSentenceList, type SentenceList } from './sentence-list.ts';
 import { statusSentence } from './status-sentence.ts';
 
 export interface Header {
   readonly element: HTMLElement;
+  readonly warnings: SentenceList;
+  /** Without the reason, the warnings, and the tag that an edit adds. */
+  countWords(): number;
   show(view: ResultsView, headline: Headline | null): void;
 }
 
 interface AroundAnswer {
   readonly failedClaim: HTMLElement;
   readonly reason: HTMLElement;
+  readonly tune: Pick<TuneButton, 'element' | 'refusal'>;
 }
 
 export function createHeader(
   post: (message: FromPanel) => void,
-  { failedClaim, reason }: AroundAnswer,
+  { failedClaim, reason, tune }: AroundAnswer,
   isLive: boolean,
   onLive: (isOn: boolean) => void,
 ): Header {
@@ -32,6 +38,7 @@ export function createHeader(
   liveSwitch.addEventListener('change', () => onLive(liveSwitch.checked));
   const title = element('h1');
   const experiment = element('code');
+  const name = element('span', {}, experiment, ' in ');
   const file = element('span');
   const button = element('button', { type: 'button', class: 'action primary' });
   const save = element('button', { type: 'button', class: 'action' }, 'Save');
@@ -50,7 +57,6 @@ export function createHeader(
   let state: ResultsView['state'] | undefined;
   save.title = 'Save the results as HTML, CSV, Parquet, Vega-Lite or another format';
   save.addEventListener('click', () => post({ type: 'saveData' }));
-  changed.title = 'Show what has changed since this run';
   changed.addEventListener('click', () => post({ type: 'compareFile' }));
   failed.title = 'Show the measured value and where it was measured';
   failed.addEventListener('click', showFailedClaim);
@@ -66,21 +72,45 @@ export function createHeader(
     element: element(
       'header',
       {},
-      element('div', { class: 'titles' }, title, element('p', { class: 'subtitle' }, experiment, ' in ', file)),
+      element('div', { class: 'titles' }, title, element('p', { class: 'subtitle' }, name, file)),
       element('div', { class: 'actions' }, live, save, button),
       failedClaim,
       answer,
       reason,
-      element('div', { class: 'status' }, badge, earlier, changed, failed, repeat, sentence),
+      element('div', { class: 'status' }, badge, earlier, changed, failed, repeat, tune.element, sentence),
+      tune.refusal,
       warnings.element,
       progress,
       announcement,
     ),
+    warnings,
+    countWords: () =>
+      [
+        title,
+        name,
+        file,
+        live,
+        save,
+        button,
+        failedClaim,
+        answer,
+        badge,
+        earlier,
+        failed,
+        repeat,
+        tune.element,
+        sentence,
+      ]
+        .filter(({ hidden }) => !hidden)
+        .reduce((sum, part) => sum + countWords(part.textContent), 0),
     show(view, headline) {
       const { done, total } = progressOf(view.report);
-      title.textContent = view.report?.title || view.experiment;
+      // A rerun has no report at first.
+      if (view.report || experiment.textContent !== view.experiment)
+        title.textContent = view.report?.title || view.experiment;
       title.title = title.textContent;
       experiment.textContent = view.experiment;
+      name.hidden = title.textContent === view.experiment;
       file.textContent = view.file;
       if (state !== view.state) button.textContent = view.state === 'running' ? 'Cancel' : 'Run again';
       button.hidden = view.isComparison === true;
@@ -89,12 +119,12 @@ export function createHeader(
       answer.replaceChildren(...withBoldNames(headline?.answer ?? ''));
       answer.hidden = !headline?.answer;
       answer.classList.toggle('is-warning', view.report?.answer?.isWarning === true);
-      warnings.show(headline?.warnings ?? []);
       earlier.hidden = !view.earlier;
       earlier.textContent = view.from ?? 'from an earlier session';
       changed.hidden = !view.changed;
       document.body.classList.toggle('is-old', view.changed === true);
       changed.textContent = `out of date: ${whatHasChanged(view)} changed since the run`;
+      changed.title = `Show the difference: ${whatHasChanged(view)} changed since the run`;
       const nFailed = view.report?.expectations.filter(({ passed }) => passed === false).length ?? 0;
       failed.hidden = nFailed < 2;
       failed.textContent = `show ${nFailed} failed claims`;
@@ -102,7 +132,7 @@ export function createHeader(
       save.hidden = !view.report || (view.report.rows.length === 0 && !view.report.unfinished);
       live.hidden = view.from !== undefined;
       sentence.textContent = statusSentence(view);
-      sentence.title = repeat.hidden ? '' : sentence.textContent;
+      sentence.title = sentence.textContent;
       progress.setAttribute('aria-valuemax', String(total));
       progress.setAttribute('aria-valuenow', String(done));
       progress.dataset.state = view.state;

@@ -7,7 +7,9 @@ import type { ChartModel, PointFailure } from '../../runtime/api/report.ts';
 import { headlineOf } from '../../runtime/report/notes/headline.ts';
 import { withDifference } from '../../runtime/report/updates/difference.ts';
 import type { FirstView, FromPanel, PanelState, ResultsView, ToPanel } from '../messages.ts';
+import { createFirstScreen } from './answer/first-screen.ts';
 import { createReasonLine } from './answer/reason-line.ts';
+import { createTuneButton } from './answer/tune-button.ts';
 import { createCharts } from './charts/charts.ts';
 import { createClaims } from './claims.ts';
 import { element } from './element.ts';
@@ -49,11 +51,18 @@ const underAnswer = element('div', { hidden: true });
 const point = createPointView(post, underAnswer);
 const reason = createReasonLine(point.explain);
 const claims = createClaims(post);
-const header = createHeader(post, { failedClaim: claims.firstFailure, reason: reason.element }, isLive, (isOn) => {
-  isLive = isOn;
-  post({ type: 'setLive', isOn });
-  save();
-});
+const tune = createTuneButton(post);
+const header = createHeader(
+  post,
+  { failedClaim: claims.firstFailure, reason: reason.element, tune },
+  isLive,
+  (isOn) => {
+    isLive = isOn;
+    post({ type: 'setLive', isOn });
+    save();
+  },
+);
+const firstScreen = createFirstScreen(header, reason);
 const charts = createCharts({
   hidden,
   settings,
@@ -84,7 +93,7 @@ const notesFold = createFold('Notes', folds, notes.element);
 const parts = [claims.element, failures.element];
 const findings = element('div', { class: 'findings' }, ...parts);
 const overview = element('div', { class: 'overview' }, charts.element, findings);
-const sections = [underAnswer, unfinished.element, overview, searches.element, notesFold.element, table.element];
+const sections = [underAnswer, overview, searches.element, notesFold.element, table.element, charts.ownMetrics];
 document.body.append(header.element, element('main', {}, ...sections));
 
 /** The view on the screen. Parts of the next view that are the same objects are not drawn again. */
@@ -115,6 +124,8 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPanel>) => {
     show(view);
   } else if (data?.type === 'details' || data?.type === 'pointProgress') {
     point.receive(data);
+  } else if (data?.type === 'tuning') {
+    tune.receive(data);
   } else if (data?.type === 'openPoint') {
     point.showDetails(data.axes, data.details);
   } else if (data?.type === 'explain') {
@@ -148,10 +159,11 @@ function show(view: ResultsView): void {
   const isFirst = drawn === undefined;
   const before = drawn?.report;
   const isNewRun = drawn !== undefined && isOtherRun(drawn, view);
-  // The tag "out of date" changes the height of the header just before a rerun.
   if (drawn?.experiment === view.experiment && (isNewRun || drawn.changed !== view.changed)) scroll.hold();
   const headline = view.report && headlineOf(view.report);
+  firstScreen.hold(drawn, view);
   header.show(view, headline);
+  tune.show(view);
   reason.show(view);
   notes.show(headline?.notes ?? []);
   notesFold.setCount(headline?.notes.length ?? 0);
@@ -170,6 +182,8 @@ function show(view: ResultsView): void {
   )
     nCharts = charts.show(marked(view));
   claims.show(view.report?.expectations ?? [], view.state !== 'running');
+  firstScreen.fit(view, headline?.warnings ?? []);
+  charts.setBelowFirst([...firstScreen.belowChart, unfinished.element]);
   searches.show(view.report, view.state === 'running');
   if (view.report) failures.show(view.report);
   else failures.element.hidden = true;

@@ -1,5 +1,6 @@
 /** The curves of one or two opened training runs, as small charts side by side with one x axis and one smoothing. */
 import type { SeriesChartModel, SeriesLook } from '../../runtime/api/report.ts';
+import { isNoisy } from '../../runtime/charts/drawing/is-noisy.ts';
 import { seriesLegend } from '../../runtime/charts/drawing/legend.ts';
 import type { ChartSettings } from '../messages.ts';
 import type { ChartView } from './charts/chart-view.ts';
@@ -18,6 +19,8 @@ export interface PointCurves {
   readonly element: HTMLElement;
   /** Charts that are already there keep their zoom. */
   show(points: readonly CurvesOfPoint[]): void;
+  /** With a metric, only its chart is shown, until the user asks for the others. */
+  focusOn(metric: string | undefined): void;
   restyle(): void;
 }
 
@@ -32,15 +35,28 @@ export function createPointCurves(): PointCurves {
     element('option', { value: 'wallClock' }, 'over simulated time'),
   );
   const grid = element('div', { class: 'training-charts' });
-  const controls = element('div', { class: 'curve-controls' }, clock, createSmoothingSlider(common, draw));
+  const smoothing = createSmoothingSlider(common, draw);
+  const more = element('button', { type: 'button', class: 'action' });
+  const controls = element('div', { class: 'curve-controls' }, clock, smoothing, more);
+  let focused: string | undefined;
+  let isExpanded = false;
   const key = element('p', { class: 'levels curve-key' });
   const root = element('div', { hidden: true }, controls, key, grid);
   clock.addEventListener('change', draw);
+  more.addEventListener('click', () => {
+    isExpanded = !isExpanded;
+    draw();
+  });
 
   function draw(): void {
     root.hidden = all.length === 0;
     clock.hidden = all.every(({ x }) => x.label === 'step');
-    const models = all.filter(({ x }) => clock.hidden || x.label === clock.value);
+    const available = all.filter(({ x }) => clock.hidden || x.label === clock.value);
+    more.hidden = focused === undefined || available.length < 2;
+    more.textContent = isExpanded ? 'Show one chart' : `Show all ${available.length} charts`;
+    const models =
+      more.hidden || isExpanded ? available : [available.find(({ y }) => y.label === focused) ?? available[0]];
+    smoothing.hidden = common.smoothing === undefined && !models.some(isNoisy);
     const entries = models.length > 1 && models[0].series.length > 1 ? seriesLegend(models[0]) : [];
     key.replaceChildren(
       ...entries.map((entry) => element('span', { class: 'level' }, createSwatch(entry, readTheme()), entry.label)),
@@ -63,6 +79,10 @@ export function createPointCurves(): PointCurves {
     show(points) {
       all = points[0]?.charts.map((chart) => withAllPoints(chart, points)) ?? [];
       draw();
+    },
+    focusOn(metric) {
+      focused = metric;
+      isExpanded = false;
     },
     restyle: draw,
   };

@@ -209,6 +209,7 @@ export function createPointView(post: (message: FromPanel) => void, underAnswer:
   function moveTo(origin: PointOrigin): void {
     rival = undefined;
     clickedChart = origin.chart;
+    curves.focusOn(undefined);
     placeAfter(root, origin.element);
   }
 
@@ -363,6 +364,8 @@ export function createPointView(post: (message: FromPanel) => void, underAnswer:
     },
     explain([leader, nearest]) {
       moveTo({ element: underAnswer });
+      const criterion = view?.report?.comparison?.criteria[0];
+      curves.focusOn((criterion?.levelOf ?? criterion?.quantity)?.label ?? 'loss');
       begin(leader);
       rival = nearest;
       shouldExplain = true;

@@ -45,12 +45,15 @@ export function describeKind(kind: AnyDescriptor): string {
     kind.doc,
     ...describeText(kind),
     describeParams(kind),
-    kind.examples.length > 0 ? `**Examples**\n\n${fence(examplesOf(kind).join('\n'))}` : '',
+    describeExamples(kind),
     ...kind.cites.map(describeCitation),
   ]
     .filter((part) => part !== '')
     .join('\n\n');
 }
+
+export const describeExamples = (kind: AnyDescriptor): string =>
+  kind.examples.length > 0 ? `**Examples**\n\n${fence(examplesOf(kind).join('\n'))}` : '';
 
 function describeText({ written, params, writtenDifferences = [] }: AnyDescriptor): readonly string[] {
   if (!written) return [];
@@ -136,7 +139,7 @@ function typeName({ kind, of, or }: Param): string {
   return or ? `${kind}, or ${withArticle(or)}` : kind;
 }
 
-function describeCitation({ authors, title, venue, year }: Citation): string {
+export function describeCitation({ authors, title, venue, year }: Citation): string {
   return `*${authors}: ${title}. ${venue}, ${year}.*`;
 }
 

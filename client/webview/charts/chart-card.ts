@@ -1,6 +1,7 @@
 /** The frame of all charts: title, legend and tools. */
 import type { ChartModel, ExperimentReport } from '../../../runtime/api/report.ts';
 import { answerBelow } from '../../../runtime/charts/drawing/answer.ts';
+import { isCurveChart } from '../../../runtime/charts/drawing/is-curve.ts';
 import { element, svgElement, withBoldNames } from '../element.ts';
 import { labelNode } from './label-node.ts';
 
@@ -50,11 +51,17 @@ export function createChartCard(
       answer.replaceChildren(...(said === undefined ? [] : withBoldNames(said)));
       heading.replaceChildren(labelNode(title));
       // Screen readers still find the heading.
-      heading.classList.toggle('visually-hidden', title === '' || title === report.title);
+      heading.classList.toggle('visually-hidden', title === '' || title === report.title || repeatsAxes(chart));
       save.setAttribute('aria-label', title ? `Save ${title}: picture, drawing, table or Vega-Lite` : SAVE);
     },
   };
 }
+
+/** The title of a default curve only names its axes. */
+const repeatsAxes = (chart: ChartModel): boolean =>
+  chart.isDefault === true &&
+  isCurveChart(chart) &&
+  chart.series.every(({ name, role }) => role || name === chart.y.label);
 
 const SAVE = 'Save chart as a picture, drawing, table or Vega-Lite';
 

@@ -8,6 +8,7 @@ import type { ChartModel, SeriesChartModel } from '../../../runtime/api/report.t
 import { chartNote } from '../../../runtime/charts/drawing/chart-note.ts';
 import { liesFlat } from '../../../runtime/charts/drawing/flat-chart.ts';
 import { isCurveChart } from '../../../runtime/charts/drawing/is-curve.ts';
+import { isNoisy } from '../../../runtime/charts/drawing/is-noisy.ts';
 import { isOutOfView } from '../../../runtime/charts/drawing/out-of-view.ts';
 import { withHidden, type Zoom, zoomed } from '../../../runtime/charts/drawing/shown-chart.ts';
 import { smoothed } from '../../../runtime/charts/drawing/smooth.ts';
@@ -172,14 +173,14 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
   function draw(problem?: string): void {
     if (!chosen || !written) return;
     zoom = settings.zoom?.axes === axesOf(chosen) ? settings.zoom.range : undefined;
-    smoothing.hidden = !actions || !isCurveChart(chosen);
+    smoothing.hidden = !actions || !isCurveChart(chosen) || (settings.smoothing === undefined && !isNoisy(chosen));
     const part = zoomed(smoothed(chosen, settings.smoothing ?? 0, hidden), zoom);
     shown = part.kind === 'heatmap' ? part : withHidden(part, hidden);
     const [series, theme] = [seriesIn(part), readTheme()];
     // The sentence is about the whole chart, so that the legend does not move under the pointer.
     card.show(chosen, written.report);
     unzoom.hidden = !zoom;
-    legend.element.hidden = !series;
+    legend.element.hidden = !series || (repeatsAxis(series) && hidden.size === 0);
     if (series) legend.show(series, theme, hidden);
     levels.show(series ?? {}, theme);
     titles.show(titlesOf(shown));
@@ -225,6 +226,8 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
 
 const seriesIn = (model: ChartModel | undefined): SeriesChartModel | undefined =>
   model?.kind === 'heatmap' ? undefined : model;
+
+const repeatsAxis = ({ series, y }: SeriesChartModel): boolean => series.every(({ name }) => name === y.label);
 
 /** A zoom belongs to these axes. */
 const axesOf = (model: ChartModel): string =>

@@ -18,6 +18,10 @@ export interface Charts {
   readonly element: HTMLElement;
   /** Contains the chart of the search progress, unless that is the first chart. */
   readonly searchProgress: HTMLElement;
+  /** Contains the default charts of the `measure` lines of bodies. */
+  readonly ownMetrics: HTMLElement;
+  /** Puts those of the parts that are not hidden below the first chart. */
+  setBelowFirst(parts: readonly HTMLElement[]): void;
   /** Returns the number of charts. */
   show(view: ResultsView): number;
   restyle(): void;
@@ -56,7 +60,10 @@ export function createCharts({
   const placeholder = element('p', { class: 'placeholder card' });
   const root = element('div', { class: 'charts' }, placeholder);
   const searchProgress = element('div', { class: 'charts' });
+  const ownMetrics = element('div', { class: 'charts' });
   const charts: ChartView[] = [];
+  /** The main charts and what belongs to them, from top to bottom. */
+  let ordered: readonly HTMLElement[] = [];
   const earlier = createEarlierRun();
   const small = createSmallCharts({ shown: () => charts[0]?.shown(), smoothing: () => settings[0]?.smoothing });
   const scoreboard: Scoreboard = createScoreboard((row) =>
@@ -95,24 +102,35 @@ export function createCharts({
     );
   }
 
-  /** Moves a chart only if it is in the wrong container, because moving it loses the focus. */
-  function place(index: number, container: HTMLElement): void {
-    if (charts[index].element.parentElement === container) return;
-    const next = charts.slice(index + 1).find((chart) => chart.element.parentElement === container);
-    container.insertBefore(charts[index].element, next?.element ?? null);
-  }
-
-  /** They follow the charts of the file's `chart` lines, or else the first chart and its scoreboard. */
-  function placeSmallCharts(models: readonly ChartModel[]): void {
-    const last = charts.findLast((chart, index) => !models[index].isDefault && chart.element.parentElement === root);
-    const chart = last ?? charts.at(0);
-    const anchor = chart === charts[0] && scoreboard.element.isConnected ? scoreboard : chart;
-    if (anchor) placeBelow(small.element, anchor.element);
+  /** The small charts follow the charts of the file's `chart` lines, or else the first chart and its scoreboard. */
+  function order(models: readonly ChartModel[], report: ExperimentReport | null): void {
+    const containerOf = (model: ChartModel, index: number): HTMLElement => {
+      if (index === 0 || model.kind === 'heatmap') return root;
+      if (model.x.label === SEARCH_RUNS && report?.searches?.length) return searchProgress;
+      return model.placement === 'last' ? ownMetrics : root;
+    };
+    const all = models.map((model, i) => ({ model, part: charts[i].element, container: containerOf(model, i) }));
+    const partsIn = (container: HTMLElement) =>
+      all.filter((one) => one.container === container).map(({ part }) => part);
+    arrange(searchProgress, partsIn(searchProgress));
+    arrange(ownMetrics, partsIn(ownMetrics));
+    const leading = all.find(({ model }) => model.kind !== 'heatmap' && model.placement === 'first') ?? all.at(0);
+    const top = leading ? [leading.part, ...(scoreboard.show(report) ? [scoreboard.element] : [])] : [];
+    if (!top.includes(scoreboard.element)) scoreboard.element.remove();
+    const parts = [...new Set([...top, ...partsIn(root)])];
+    const anchor = all.findLast(({ model, container }) => !model.isDefault && container === root) ?? all.at(0);
+    ordered = anchor ? parts.toSpliced(Math.max(top.length, parts.indexOf(anchor.part) + 1), 0, small.element) : [];
+    arrange(root, ordered);
   }
 
   return {
     element: root,
     searchProgress,
+    ownMetrics,
+    setBelowFirst(parts) {
+      for (const part of parts) if (part.hidden) part.remove();
+      arrange(root, ordered.toSpliced(1, 0, ...parts.filter(({ hidden }) => !hidden)));
+    },
     show(view) {
       const { report } = view;
       const models = earlier.beside(view);
@@ -123,23 +141,19 @@ export function createCharts({
       experiment = view.experiment;
       const isDrawable = models.some(hasValues);
       // The charts of the last run stay, dimmed, until the next one has something to show.
-      root.inert = view.state === 'running' && !isDrawable && charts.length > 0;
-      searchProgress.inert = root.inert;
-      if (root.inert) return 0;
+      const isWaiting = view.state === 'running' && !isDrawable && charts.length > 0;
+      for (const part of [...charts, scoreboard, small]) part.element.inert = isWaiting;
+      if (isWaiting) return 0;
       placeholder.hidden = isDrawable || (report !== null && models.length === 0 && report.rows.length > 0);
       placeholder.textContent = emptySentence(view);
       const wanted = isDrawable ? models : [];
       for (const chart of charts.splice(wanted.length)) chart.dispose();
+      for (const index of wanted.keys()) charts[index] ??= add(index);
+      order(wanted, report);
       wanted.forEach((model, index) => {
-        charts[index] ??= add(index);
-        const isDetail = index > 0 && model.x.label === SEARCH_RUNS && Boolean(report?.searches?.length);
-        place(index, isDetail ? searchProgress : root);
         const previousAnswer = index > 0 ? answerOf(wanted[index - 1]) : undefined;
         if (report) charts[index].show(model, { ...report, previousAnswer });
       });
-      if (isDrawable && scoreboard.show(report)) placeBelow(scoreboard.element, charts[0].element);
-      else scoreboard.element.remove();
-      placeSmallCharts(wanted);
       small.show(isDrawable ? earlier.otherCurves() : []);
       return charts.length;
     },
@@ -160,10 +174,12 @@ export function createCharts({
   };
 }
 
-/** An opened point stays directly below what was clicked. */
-function placeBelow(part: HTMLElement, anchor: HTMLElement): void {
-  const previous = anchor.nextElementSibling?.matches('.point') ? anchor.nextElementSibling : anchor;
-  if (part.previousElementSibling !== previous) previous.after(part);
+/** Moves only the parts that are out of order, because a moved one loses the focus. An opened point stays below what was clicked. */
+function arrange(container: HTMLElement, parts: readonly HTMLElement[]): void {
+  for (const [index, part] of parts.entries()) {
+    const present = [...container.children].filter((child) => parts.some((one) => one === child));
+    if (present[index] !== part) container.insertBefore(part, present[index] ?? null);
+  }
 }
 
 function hasValues(model: ChartModel): boolean {

@@ -14,12 +14,13 @@ import {
 } from 'vscode-languageserver';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { Fix } from '../../../runtime/api/issue.ts';
+import type { Analyze } from '../../analyze.ts';
 import type { Catalogs } from '../../catalogs.ts';
 import type { FixAll, TryFixes } from '../../fixes/editor-trial.ts';
 import type { DiagnosticData } from '../../validator.ts';
 import { addTestActions } from '../add-test/actions.ts';
 import type { TestWriter } from '../add-test/write-test.ts';
-import type { AskClient } from '../client-abilities.ts';
+import type { AskClient, ClientAbilities } from '../client-abilities.ts';
 import { NETWORK_COMMAND } from '../code-lens.ts';
 import type { QuickFix } from './code-actions-edits.ts';
 import { quickFixesFor } from './code-actions-from-tree.ts';
@@ -32,14 +33,32 @@ import { organizeImports } from './organize-imports.ts';
 /** A client command that starts a rename at a position. */
 export const RENAME_COMMAND = '_syncline.renameAt';
 
+/** Refactorings that need more than the language, which the server adds. */
+export type ActionSource = (
+  document: LangiumDocument,
+  params: Pick<CodeActionParams, 'range' | 'context'>,
+  services: { readonly client: ClientAbilities; readonly catalog: Catalog; readonly analyze: Analyze },
+) => Promise<readonly CodeAction[]>;
+
+type Refactorings = (document: LangiumDocument, params: Parameters<ActionSource>[1]) => ReturnType<ActionSource>;
+
 export class SynclineCodeActionProvider implements CodeActionProvider {
   private readonly catalogs: Catalogs;
   private readonly client: AskClient;
   private readonly working: TryFixes;
   private readonly fixAll: FixAll;
   private readonly testWriter: TestWriter;
+  private readonly refactorings: Refactorings;
 
-  constructor(catalogs: Catalogs, client: AskClient, working: TryFixes, fixAll: FixAll, testWriter: TestWriter) {
+  constructor(
+    catalogs: Catalogs,
+    client: AskClient,
+    working: TryFixes,
+    fixAll: FixAll,
+    testWriter: TestWriter,
+    refactorings: Refactorings,
+  ) {
+    this.refactorings = refactorings;
     this.fixAll = fixAll;
     this.testWriter = testWriter;
     this.working = working;
@@ -60,14 +79,15 @@ export class SynclineCodeActionProvider implements CodeActionProvider {
       ...(!only || wants(CodeActionKind.RefactorRewrite) ? rewrites(document, range, this.catalogs(document)) : []),
       ...(wants(CodeActionKind.SourceOrganizeImports) ? organize(document) : []),
     ];
-    const [fixes, all, tests] = await Promise.all([
+    const [fixes, all, tests, added] = await Promise.all([
       !only || wants(CodeActionKind.QuickFix) ? this.quickFixes(document, diagnostics, token) : [],
       wants(CodeActionKind.SourceFixAll) ? this.safeFixes(document, token) : [],
       !only || wants(CodeActionKind.Refactor)
         ? addTestActions(document, { range, context }, this.client(), this.testWriter, token)
         : [],
+      !only || wants(CodeActionKind.Refactor) ? this.refactorings(document, { range, context }) : [],
     ]);
-    return [...fixes, ...all, ...others, ...tests];
+    return [...fixes, ...all, ...others, ...tests, ...added];
   }
 
   /** The name is a suggestion; editors with the rename command ask for another one. */

@@ -76,14 +76,16 @@ function describeAll(found: readonly Found[], catalog: Catalog, { showsColumns =
   return [...new Set(paragraphs)].join('\n\n');
 }
 
-const MAX_COLUMNS = 200;
+const MAX_COLUMNS = 12;
+/** VS Code draws no gap between the cells of a hover. */
+const GAP = '&emsp;';
 const MAX_CHARACTERS = 24;
 
-/** A very wide table shows its first columns and the last, which often has the labels. */
+/** A wide table shows its first columns and the last, which often has the labels. */
 function columnTable(columns: readonly ColumnReading[]): string {
   const rows = columns.map(({ name, reading, firstValues }) => [
-    inMarkdown(name),
-    inMarkdown(reading),
+    inMarkdown(name) + GAP,
+    inMarkdown(reading) + GAP,
     firstValues.map(valueInCell).join(' · '),
   ]);
   const nHidden = rows.length - MAX_COLUMNS;

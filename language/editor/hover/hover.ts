@@ -30,9 +30,11 @@ import type { AskClient } from '../client-abilities.ts';
 import { memoryTable } from '../hints/memory-text.ts';
 import { pagePlaceOf } from '../navigation/definition.ts';
 import { type Spot, spotAt } from '../node-at.ts';
+import { describeCall } from './describe-call.ts';
 import { describeDataAt, describeDataIn } from './describe-data.ts';
 import { describeDeclared, describeFn, describeGiven, describeLocal, describeTypeName } from './describe-local.ts';
 import { describeShape } from './describe-shape.ts';
+import { shortened } from './shortened.ts';
 
 export class SynclineHoverProvider implements HoverProvider {
   private readonly catalogs: Catalogs;
@@ -49,7 +51,7 @@ export class SynclineHoverProvider implements HoverProvider {
     const text = spot && hoverText(document, spot.node, spot.property, spot.leaf.text, catalog);
     if (!text || !spot) return undefined;
     const link = this.client().commands?.includes(REFERENCE_COMMAND) ? linkToReference(spot, catalog) : '';
-    return { contents: { kind: 'markdown', value: text + link }, range: spot.leaf.range };
+    return { contents: { kind: 'markdown', value: shortened(text) + link }, range: spot.leaf.range };
   }
 }
 
@@ -85,7 +87,7 @@ function hoverText(
   if (property === 'name') return hoverDeclaration(document, node, catalog);
   if ((ast.isChart(node) || ast.isMeasure(node)) && property === 'kind') {
     const chart = ast.isChart(node) ? catalog.find('chart', node.kind) : undefined;
-    if (chart) return docs.describeKind(chart);
+    if (chart) return describeCall(node, chart, catalog);
     const kind = statementKindOf(node, catalog);
     return kind && docs.describeStatementKind(kind, 'measure');
   }
@@ -130,7 +132,7 @@ function hoverName(document: LangiumDocument, node: ast.NameReference, catalog: 
     case 'metric':
       return docs.describeMetric(meaning.metric);
     case 'kind':
-      return [describeDataAt(node, catalog), docs.describeKind(meaning.descriptor)].filter(Boolean).join('\n\n');
+      return describeCall(node, meaning.descriptor, catalog);
     case 'function':
       if (meaning.overload.is === 'fold' && !methodAround(node)) return docs.describeOverload(meaning.overload);
       return describeCalled(node, catalog) ?? docs.describeOverload(meaning.overload);

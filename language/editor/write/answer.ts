@@ -6,7 +6,7 @@ import type { OffsetEdit, WriteQuestion } from '../../../runtime/api/write-reque
 import * as ast from '../../generated/ast.ts';
 import { bestValuesEdits } from './best-values.ts';
 import { chartEdit, newChartEdit } from './chart-line.ts';
-import { repeatEdit } from './repeat-line.ts';
+import { repeatEdits } from './repeat-line.ts';
 import { valuesBySearchEdits } from './values-by-search.ts';
 
 export function answerWrite(
@@ -23,7 +23,7 @@ export function answerWrite(
   const isBroken =
     parserErrors.some(({ token: { startOffset: at } }) => at >= offset && at < end) || text[end - 1] !== '}';
   if (isBroken) return [];
-  if ('repeat' in written) return [repeatEdit(text, experiment, written.repeat)];
+  if ('repeat' in written) return repeatEdits(text, experiment, written.repeat);
   if ('found' in written) {
     const { found } = written;
     return found.searches

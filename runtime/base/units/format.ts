@@ -92,7 +92,7 @@ export function formatQuantity(value: number, unit: string, digits = DIGITS): st
 export function formatNumber(value: number, digits = DIGITS): string {
   if (Number.isInteger(value) && Math.abs(value) < 1e15) return String(value);
   const size = Math.abs(value);
-  if (size >= 1e15 || size < 1e-4) return Number(value.toPrecision(digits)).toExponential().replace('e+', 'e');
+  if (size >= 1e9 || size < 1e-4) return Number(value.toPrecision(digits)).toExponential().replace('e+', 'e');
   return String(Number(value.toPrecision(digits)));
 }
 

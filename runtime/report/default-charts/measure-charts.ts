@@ -26,6 +26,11 @@ export function measureCharts(
     );
     const { incomplete: _, ...chart } =
       scale === 'log' ? curveChart(y, false, experiment, results, { yScale: value(scale) }) : linear;
-    return { ...chart, title: `${name} over steps`, series: chart.series.filter((line) => line.points.length > 0) };
+    return {
+      ...chart,
+      title: `${name} over steps`,
+      series: chart.series.filter((line) => line.points.length > 0),
+      placement: 'last',
+    };
   });
 }

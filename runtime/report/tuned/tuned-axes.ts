@@ -23,7 +23,7 @@ export interface TunedAxes {
 }
 
 /** Larger experiments get the default charts of a sweep. */
-const LIMITS = { points: 2000, lines: 16, facets: 12 } as const;
+export const LIMITS = { points: 2000, lines: 16, facets: 12 } as const;
 
 export function tunedAxesOf(experiment: Experiment): TunedAxes | undefined {
   const { run, axes, search } = experiment;
@@ -59,7 +59,7 @@ export const comparesCurves = (experiment: Experiment): boolean =>
   (experiment.search ? methodLines(experiment).length > 0 : tunedAxesOf(experiment) !== undefined);
 
 /** The varied lines with names or kinds that the optimizer reads, outermost first. */
-function methodLines(experiment: Experiment): readonly AxisGroup[] {
+export function methodLines(experiment: Experiment): readonly AxisGroup[] {
   const { run, axes } = experiment;
   if (!isOperation('train', run)) return [];
   const ofProblem = namesRead([run.problem], experiment);
@@ -74,7 +74,7 @@ const isNumeric = (line: AxisGroup): boolean => rowsOf(line)[0].every((value) =>
 const namingAxis = (line: AxisGroup): ReportColumn =>
   line.axes.find((_, i) => typeof rowsOf(line)[0][i] !== 'number') ?? line.axes[0];
 
-function namesRead(exprs: readonly Expr[], { columns }: Experiment): ReadonlySet<string> {
+export function namesRead(exprs: readonly Expr[], { columns }: Experiment): ReadonlySet<string> {
   const names = new Set(exprs.flatMap((expr) => [...namesIn(expr)]));
   // The loop also visits the names that it adds.
   for (const name of names) for (const column of columns) if (column.name === name) namesIn(column.expr, names);

@@ -4,6 +4,7 @@ import type { State } from '../../api/method.ts';
 import type { Dependency } from '../../api/sending.ts';
 import type { Reduction } from '../../api/traffic.ts';
 import type { TIME_METRICS } from '../../api/training.ts';
+import { equalWithinRounding } from '../../base/numbers/rounding.ts';
 import { type ActivityLog, type Interval, ticksIn } from './activity-log.ts';
 import type { Block } from './links/book-reduction.ts';
 import { arrivalOf, type Flight } from './links/transport.ts';
@@ -257,7 +258,8 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
         computeTime: secondsOf(computed / nWorkers),
         communicationTime: secondsOf((totals[SENDING] + unfinished.communicating) / nWorkers),
         exposedCommunication: secondsOf(exposed / nWorkers),
-        idleShare: wall === 0 ? 0 : Math.max(0, 1 - used / (nWorkers * wall)),
+        idleShare:
+          wall === 0 || equalWithinRounding(used, nWorkers * wall) ? 0 : Math.max(0, 1 - used / (nWorkers * wall)),
         bytesSent: totals[BYTES],
       };
     },

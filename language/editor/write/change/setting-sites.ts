@@ -105,7 +105,7 @@ function definitionOf(node: ast.Expression, items: AxisItems = {}): ast.Expressi
 }
 
 /** The expression of each axis at the point, if its values are a written list. */
-export function itemsAt({ experiment: { node, plan }, index }: WrittenPoint): AxisItems {
+export function itemsAt({ experiment: { node, plan }, index }: Pick<WrittenPoint, 'experiment' | 'index'>): AxisItems {
   if (plan.search) return {};
   const lines = node.statements.filter(ast.isVary);
   const items: [string, ast.Expression][] = [];

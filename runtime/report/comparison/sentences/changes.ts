@@ -46,10 +46,10 @@ function effectsText(changes: ReadonlyMap<string, readonly PointChange[]>, crite
   return andList([...byEffect].map(([effect, own]) => `${effect} for ${andList(own.map(([name]) => quoted(name)))}`));
 }
 
-const isClear = ({ ranking }: PointChange): boolean => ranking.nLeaders === 1;
-const hasValues = ({ before, after }: PointChange): boolean => !before.shortfall && !after.shortfall;
+export const isClear = ({ ranking }: PointChange): boolean => ranking.nLeaders === 1;
+export const hasValues = ({ before, after }: PointChange): boolean => !before.shortfall && !after.shortfall;
 
-function effectText(changes: readonly PointChange[], criterion: Criterion): string {
+export function effectText(changes: readonly PointChange[], criterion: Criterion): string {
   const clear = changes.filter(isClear);
   if (clear.length === 0) return unchangedText(changes);
   const trendOf = ({ before, after }: PointChange): string => {
@@ -73,7 +73,7 @@ function unchangedText(changes: readonly PointChange[]): string {
   return isOpen ? 'does not change clearly' : 'changes by at most 1 %';
 }
 
-function amountText(changes: readonly PointChange[], criterion: Criterion): string {
+export function amountText(changes: readonly PointChange[], criterion: Criterion): string {
   if (changes.length === 1) {
     const [from, to] = valueTexts(
       changes[0].ranking.entries.toSorted((a, b) => a.point - b.point),

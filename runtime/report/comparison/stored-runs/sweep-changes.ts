@@ -10,6 +10,10 @@ import type { Score } from '../verdict.ts';
 import { scoreOfPoint } from './stored-run.ts';
 
 export interface PointChange {
+  /** Of the whole point; empty without axes. */
+  readonly name: string;
+  /** Its index in the later ranking under the first condition, or else the length of that ranking. */
+  readonly place: number;
   readonly before: Score;
   readonly after: Score;
   /** Of these two. */
@@ -26,12 +30,12 @@ export function changesBetween(
   const byValues = new Map(earlier.map(({ values, point }) => [values, point]));
   // An edited argument changes the value `sgd(0.1)` of an axis, but not its short name.
   const byNames = new Map(earlier.map(({ names, point }) => [names, point]));
-  const changes = namedPoints(after).flatMap(({ values, names, candidate, point }) => {
+  const changes = namedPoints(after).flatMap(({ values, names, candidate, point, name, place }) => {
     const from = scoreOfPoint(before, byValues.get(values) ?? byNames.get(names), criterion);
     const to = scoreOfPoint(after, point, criterion);
     if (!from || !to) return [];
     const entries = [from, to].map((score, i) => ({ point: i, score }));
-    return { candidate, before: from, after: to, ranking: rank(entries, criterion.better) };
+    return { candidate, name, place, before: from, after: to, ranking: rank(entries, criterion.better) };
   });
   return groupBy(changes, ({ candidate }) => candidate);
 }
@@ -61,6 +65,8 @@ function namedPoints(report: ExperimentReport) {
       point,
       values: JSON.stringify(sorted.map((axis) => placeOf(point, axis))),
       names: nameBy(sorted),
+      name: nameBy(axes),
+      place: known ? ranked.indexOf(known) : ranked.length,
       candidate: known?.name || nameBy(competing.length > 0 ? competing : axes),
     };
   });

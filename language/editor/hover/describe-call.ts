@@ -1,0 +1,31 @@
+/** The hover of a kind. It begins with what concerns this call, and leaves to the reference what does not fit. */
+import type { AstNode } from 'langium';
+import type { AnyDescriptor, Catalog } from '../../../runtime/api/descriptor.ts';
+import * as docs from '../../docs/describe.ts';
+import * as ast from '../../generated/ast.ts';
+import { paramAt } from '../../semantics/expectation.ts';
+import { describeDataAt } from './describe-data.ts';
+import { lengthOf, MAX_WORDS } from './shortened.ts';
+
+/** `node` is the name of the kind, or a `chart` line. */
+export function describeCall(node: AstNode, kind: AnyDescriptor, catalog: Catalog): string {
+  const call = ast.isCall(node.$container) && node.$container.callee === node ? node.$container : node;
+  const args = ast.isCall(call) || ast.isChart(call) ? call.args : [];
+  const written = new Set(args.flatMap((argument) => paramAt(argument, catalog) ?? []).map(({ name }) => name));
+  const rowsOf = (isWritten: boolean): string[] =>
+    Object.entries(kind.params)
+      .filter(([name]) => written.has(name) === isWritten)
+      .map(([name, param]) => `- ${docs.describeParam(name, param)}`);
+  const parts = [describeDataAt(node, catalog), `**${kind.category}** — ${kind.summary}`];
+  const optional = [
+    ...rowsOf(true),
+    docs.fence(docs.signatureOf(kind)),
+    docs.describeKnownNames(kind),
+    rowsOf(false).join('\n'),
+    kind.doc,
+    docs.describeExamples(kind),
+    ...kind.cites.map(docs.describeCitation),
+  ];
+  for (const part of optional) if (lengthOf([...parts, part].join(' ')) <= MAX_WORDS) parts.push(part);
+  return parts.filter(Boolean).join('\n\n');
+}

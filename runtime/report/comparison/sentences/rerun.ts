@@ -1,0 +1,64 @@
+/** The sentence about a rerun: what an edit did to the criterion and to the test metric, in the words of compared runs. */
+
+import type { Criterion } from '../../../api/comparison.ts';
+import type { ExperimentReport } from '../../../api/report.ts';
+import { equalWithinRounding } from '../../../base/numbers/rounding.ts';
+import { quoted } from '../../../charts/sentences/words.ts';
+import { counted } from '../../answers/words.ts';
+import { commonCriterion, criterionOfColumn, totalCriterion } from '../stored-runs/stored-run.ts';
+import { changesBetween, type PointChange } from '../stored-runs/sweep-changes.ts';
+import { amountText, effectText, hasValues, isClear } from './changes.ts';
+import { criterionText } from './phrases.ts';
+
+/** Larger sweeps would delay the panel. */
+const MAX_ROWS = 2000;
+
+/** It gives the numbers of one point, preferably a leader. `undefined` if the runs are not comparable, or nothing has changed. */
+export function describeRerun(before: ExperimentReport, after: ExperimentReport): string | undefined {
+  const compared = criteriaOf(before, after).map((by) => ({
+    by,
+    changes: [...changesBetween(before, after, by).values()].flat(),
+  }));
+  const moved = compared.flatMap(({ changes }) => changes.filter(hasMoved));
+  const [shown] = moved.toSorted((a, b) => Number(isClear(b)) - Number(isClear(a)) || a.place - b.place);
+  if (!shown) return undefined;
+  const clauses = compared.flatMap(({ by, changes }) => {
+    const change = changes.find(({ name }) => name === shown.name);
+    if (!change || (by.form === 'total' && !hasMoved(change))) return [];
+    const lacksNumbers = hasMoved(change) && hasValues(change) && !isClear(change);
+    return `${criterionText(by)} ${effectText([change], by)}${lacksNumbers ? `,${amountText([change], by)}` : ''}`;
+  });
+  const [first, ...others] = clauses;
+  const nOthers = new Set(moved.map(({ name }) => name)).size - 1;
+  const parts = [
+    `The ${first}${shown.name && ` for ${quoted(shown.name)}`}`,
+    ...others.map((clause) => `the ${clause}`),
+    ...(nOthers > 0 ? [`${counted(nOthers, 'other point')} changed too`] : []),
+  ];
+  return `${parts.join('; ')}.`;
+}
+
+const hasMoved = (change: PointChange): boolean =>
+  hasValues(change) ? !equalWithinRounding(change.before.value, change.after.value) : isClear(change);
+
+/** Empty unless both runs are whole sweeps with the same question, targets and number of seeds. */
+function criteriaOf(before: ExperimentReport, after: ExperimentReport): readonly Criterion[] {
+  const isWhole = ({ searches, rows, failures, progress }: ExperimentReport): boolean =>
+    !searches && rows.length <= MAX_ROWS && rows.length + failures.length === progress.total;
+  if (!isWhole(before) || !isWhole(after) || before.progress.seeds !== after.progress.seeds) return [];
+  const runs = [before, after].map((report) => ({ name: '', report, changes: [] }));
+  const main = commonCriterion(runs, undefined);
+  if (!main || (main.form === 'target' && targetsOf(before) !== targetsOf(after))) return [];
+  const total = main.form === 'final' ? totalCriterion(runs) : undefined;
+  const tested = criterionOfColumn(runs, 'testLoss') ?? criterionOfColumn(runs, 'testAccuracy');
+  return [
+    main,
+    ...(total?.quantity.unit === 's' ? [total] : []),
+    ...(tested && tested.quantity.label !== main.quantity.label ? [{ ...tested, form: 'final' as const }] : []),
+  ];
+}
+
+function targetsOf({ comparison }: ExperimentReport): string {
+  const { levelOf, conditions = [] } = comparison?.criteria[0] ?? {};
+  return String([levelOf?.label, ...new Set(conditions.map(({ level }) => level))]);
+}
