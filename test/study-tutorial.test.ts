@@ -11,7 +11,9 @@ import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { createReport } from '../runtime/report/create-report.ts';
 import { plannedFile } from './examples/planned-file.ts';
 import { explainHere } from './runtime/operations/explain/sweep-here.ts';
-import { itLong } from './size.ts';
+import { IS_EXHAUSTIVE, itLong } from './size.ts';
+import { offerTuning } from '../driver/changes/offer-tuning.ts';
+import { searchInThread } from '../runtime/operations/search/search-in-thread.ts';
 
 const POINTS = { everyStep: 0, fewerRounds: 1, fewerBytes: 2 };
 const services = { catalog: builtinCatalog, analyze: createAnalyzer(builtinCatalog) };
@@ -35,7 +37,7 @@ async function applyRate(text: string, point: number): Promise<string> {
 async function reportOf(text: string, name: string): Promise<ExperimentReport> {
   const { plan } = await plannedFile(text);
   const experiment = plan.experiments.find((one) => one.name === name) ?? assert.fail(name);
-  return createReport(experiment, [...runExperiment(experiment, builtinCatalog)]);
+  return createReport(experiment, [...(experiment.search ? searchInThread : runExperiment)(experiment, builtinCatalog)]);
 }
 
 describe('the study tutorial', () => {
@@ -44,7 +46,7 @@ describe('the study tutorial', () => {
     const typed = [...page.matchAll(/```syncline\n(.*?)```/gs)].map(([, block]) => block).join('\n');
     const [, section] = page.split('## Apply a change');
     const [, written] = /writes `(.*?)`/.exec(section) ?? assert.fail(section);
-    const [afterOne, afterAll] = [...section.matchAll(/^> (.*)/gm)].map(([, quoted]) => quoted);
+    const [afterOne, afterAll, afterTuning] = [...section.matchAll(/^> (.*)/gm)].map(([, quoted]) => quoted);
 
     const oneTuned = await applyRate(typed, POINTS.fewerBytes);
     assert.ok(oneTuned.includes(written), oneTuned);
@@ -54,5 +56,11 @@ describe('the study tutorial', () => {
     assert.equal((await reportOf(allTuned, 'study')).answer?.text.slice(0, afterAll.length), afterAll);
     const [claim] = (await reportOf(allTuned, 'seeds')).expectations;
     assert.ok(claim.passed, claim.detail);
+
+    const offer = await offerTuning({ uri: 'memory:/e.syncline', text: allTuned, experiment: 'study' }, services);
+    assert.equal(offer.experiment, 'studyTuned');
+    if (!IS_EXHAUSTIVE) return;
+    const { answer } = await reportOf(applyEdits(allTuned, offer.edits), offer.experiment);
+    assert.equal(answer?.sentences?.[0].text, afterTuning);
   });
 });

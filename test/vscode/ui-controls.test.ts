@@ -143,7 +143,7 @@ for (const [where, start] of [['page', openPlainPanel], ...HOSTS] as const) {
 
     async function run(kind: Kind): Promise<void> {
       await host.run(textOf(kind));
-      await host.panel.locator('.subtitle code', { hasText: kind.name }).waitFor();
+      await host.panel.locator('.subtitle code', { hasText: kind.name }).waitFor({ state: 'attached' });
       await host.panel.locator('.badge[data-state=done]').waitFor();
       await host.panel.locator('.figures tbody button').first().waitFor();
     }

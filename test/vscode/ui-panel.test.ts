@@ -171,8 +171,9 @@ describe('the results in a small panel', () => {
   it('show many warnings without cutting one off', async () => {
     const host = await openPlainPanel(IN_SMALL_WINDOW);
     await host.run(MANY_WARNINGS);
-    const warnings = host.panel.locator('header .warnings', { hasText: /optimistic.*corrupted workers/ });
-    assert.equal(await warnings.evaluate((node) => node.scrollHeight - node.clientHeight), 0);
+    const warnings = host.panel.locator('.warnings');
+    assert.match(String(await warnings.allTextContents()), /optimistic.*corrupted workers/);
+    assert.deepEqual(await warnings.evaluateAll((all) => all.map((node) => node.scrollHeight - node.clientHeight)), [0, 0]);
   });
 });
 

@@ -56,7 +56,7 @@ export class SynclineCodeActionProvider implements CodeActionProvider {
     working: TryFixes,
     fixAll: FixAll,
     testWriter: TestWriter,
-    refactorings: Refactorings,
+    refactorings: Refactorings = async () => [],
   ) {
     this.refactorings = refactorings;
     this.fixAll = fixAll;

@@ -31,8 +31,8 @@ export const runsIn = (where: HostName, turn: number): boolean =>
 export const itIn = (where: HostName, turn: number): ((title: string, test: () => Promise<void>) => unknown) =>
   runsIn(where, turn) ? it : () => {};
 
-export async function inVsCode(): Promise<EditorHost> {
-  const { page, workbench, workspace } = await beginScenario({ width: 1400, height: 900 });
+export async function inVsCode(size = { width: 1400, height: 900 }): Promise<EditorHost> {
+  const { page, workbench, workspace } = await beginScenario(size);
   const rows = page.locator('.quick-input-widget:visible .monaco-list-row');
   const box = page.locator('.quick-input-widget input.input');
   const lines = page.locator('.editor-instance .view-line');
@@ -92,8 +92,8 @@ export async function inVsCode(): Promise<EditorHost> {
   };
 }
 
-export async function inPlayground(): Promise<EditorHost> {
-  const page = await openPlayground('', { isSeen: TAKES_SHOTS });
+export async function inPlayground(size = { width: 1280, height: 800 }): Promise<EditorHost> {
+  const page = await openPlayground('', { ...size, isSeen: TAKES_SHOTS });
   const entries = page.locator('dialog strong');
   const choose = (text: string): Locator => entries.filter({ hasText: text }).first();
   return {

@@ -38,6 +38,8 @@ export interface PlainPanel extends PanelHost {
   readonly messages: readonly FromPanel[];
   /** Runs an experiment to its end, and waits until it is drawn. A second run shows the first as the earlier run. */
   run(text: string, options?: RunOptions): Promise<void>;
+  /** Runs it without showing it. */
+  viewOf(text: string): Promise<ResultsView>;
   runFile(file: string, experiment?: string): Promise<void>;
   /** Draws a view that differs from the current one, such as a stored report. */
   show(view: ResultsView): Promise<void>;
@@ -118,6 +120,7 @@ export async function openPlainPanel(size = IN_LARGE_WINDOW): Promise<PlainPanel
     messages,
     show,
     run,
+    viewOf: extension.run,
     runFile: (file, experiment) => run(readFileSync(file, 'utf8'), { file, experiment }),
     async save(button: Locator, format, width) {
       const { chart } = await messageAfter('saveChart', () => press(button));

@@ -13,7 +13,7 @@ let browser: Browser | undefined;
 /** A window of its own, with nothing kept of an earlier visit. */
 export async function openPlayground(
   hash = '',
-  { width = 1280, colorScheme = 'light' as 'light' | 'dark', isSeen = true } = {},
+  { width = 1280, height = 800, colorScheme = 'light' as 'light' | 'dark', isSeen = true } = {},
 ) {
   if (!server) {
     mkdirSync('out/shots', { recursive: true });
@@ -22,7 +22,7 @@ export async function openPlayground(
   }
   browser ??= await startBrowser();
   const context = await browser.newContext({ colorScheme });
-  const page = await openPage(context, { width, height: 800, isSeen });
+  const page = await openPage(context, { width, height, isSeen });
   page.setDefaultTimeout(HANG_LIMIT);
   await page.goto(server.url + hash);
   // The lenses are an answer of the language server.

@@ -1,0 +1,86 @@
+/** What stands around the first chart in a panel beside the editor, in a window of 1366 x 768. */
+import assert from 'node:assert/strict';
+import type { Locator } from 'playwright-core';
+import { openPlainPanel, type PlainPanel } from './harness/plain-panel.ts';
+
+const SIZE = { width: 504, height: 666 };
+
+/** The labels cannot be learned, so the leader overfits and is no better than a constant. */
+const overfitted = (lr: number): string => `experiment noise "Two methods on labels without a signal" {
+  train softmaxRegression(blobs(samples: 40, features: 30, classes: 2, separation: 0.001, testSamples: 400), batch: b) with m for 150 steps
+  vary m = [sgd(0.01), adam(${lr})]
+  vary b = [8, 16]
+}`;
+
+const single = (lr: number): string => `experiment one { train softmaxRegression(iris) with sgd(${lr}) for 40 steps }`;
+
+describe('the first screen', () => {
+  let host: PlainPanel;
+  const part = (selector: string): Locator => host.panel.locator(selector);
+  const boxOf = async (selector: string) => (await part(selector).first().boundingBox())!;
+
+  beforeEach(async () => {
+    host = await openPlainPanel(SIZE);
+  });
+
+  it('has the whole plot below 70 words and one caution, in a rerun with two axes and both cautions', async () => {
+    await host.run(overfitted(0.05));
+    await host.run(overfitted(0.2));
+    await host.shoot('first-screen');
+    const cautions = String(await part('.warnings li').allTextContents());
+    assert.match(cautions, /overfits/);
+    assert.match(cautions, /always predicting/);
+    assert.equal(await part('header .warnings li').count(), 1);
+    const texts = [
+      ...(await part('header > :visible:not(.warnings, .visually-hidden)').allInnerTexts()),
+      ...(await part('.chart').first().locator('h2, .axis-title.above').allInnerTexts()),
+    ];
+    assert.ok(texts.join(' ').match(/\S*\w\S*/g)!.length <= 70, String(texts));
+    const plot = await boxOf('.plot');
+    const change = await boxOf('p:text-matches("loss falls from .* testLoss rises from")');
+    assert.ok(Math.max(plot.y + plot.height, change.y + change.height) <= SIZE.height);
+    assert.ok(change.y < plot.y || change.y >= plot.y + plot.height, 'the sentence covers the plot');
+  });
+
+  for (const [name, textOf] of Object.entries({ single, overfitted })) {
+    it(`keeps the chart of the ${name} training in its place during an edit and a run`, async () => {
+      const first = await host.viewOf(textOf(0.1));
+      const second = await host.viewOf(textOf(0.2));
+      await host.show(first);
+      const { y } = await boxOf('.plot');
+      for (const view of [
+        { ...first, changed: true },
+        { ...second, state: 'running', report: null },
+        { ...second, state: 'running' },
+        second,
+      ] as const) {
+        await host.show(view);
+        await host.shoot(`steady-${name}-${view.state}${'changed' in view}`);
+        assert.equal((await boxOf('.plot')).y, y, view.state);
+      }
+    });
+  }
+
+  it('names a smooth curve and its experiment once, and explains it with one chart', async () => {
+    await host.run(single(0.1));
+    assert.equal((await part('header').innerText()).match(/\bone\b/g)?.length, 1);
+    assert.equal(await part('.chart').first().locator(':is(h2:not(.visually-hidden), .legend, .smoothing):visible').count(), 0);
+    await part('.reason button').click();
+    await part('.explanation-text').waitFor();
+    await host.shoot('explain-one-chart');
+    assert.equal(await part('.point .chart').count(), 1);
+    await host.panel.getByRole('button', { name: /Show all \d charts/ }).click();
+    assert.ok((await part('.point .chart').count()) > 1);
+  });
+
+  it('shows the table of tuned methods once', async () => {
+    await host.run(`experiment tuned {
+      train softmaxRegression(iris, batch: b) with m for 20 steps
+      vary m = [sgd(lr), adam(lr)]
+      vary b = [4, 16]
+      vary lr = 0.01 .. 100 in 5 log
+    }`);
+    await host.shoot('tuned-two-axes');
+    assert.equal(await part('.summary-cells').count(), 1);
+  });
+});
