@@ -94,7 +94,7 @@ describe('test cases', () => {
 
   it('are not ranked', async () => {
     const cases = await reportOf(
-      'problem bowl(c: number) {\nstate w = [1]\nloss = c * sum(w ^ 2) / 2\n}',
+      'problem bowl(c: real) {\nstate w = [1]\nloss = c * sum(w ^ 2) / 2\n}',
       'train bowl(c) with sgd(lr) for n steps',
       'vary (name, c, lr, n) = [("a", 1, 0.1, 5), ("b", 2, 0.2, 10)]',
       'expect loss > 0 where name == "a" or name == "b"',
