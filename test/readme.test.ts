@@ -20,7 +20,7 @@ describe('the README', () => {
     }),
   );
 
-  for (const file of ['README.md', 'docs/tutorial/study.md']) {
+  for (const [file, rival] of Object.entries({ 'README.md': '0', 'docs/tutorial/study.md': '2' })) {
     itLong(`has the answer and the explanation that the study of ${file} gives`, () => {
       const page = readFileSync(file, 'utf8');
       const [answer, explanation] = [...page.matchAll(/^> (.*)/gm)].map(([, quoted]) => quoted);
@@ -28,7 +28,7 @@ describe('the README', () => {
         const study = ['a.syncline', 'study', '--format', 'json'];
         const report = JSON.parse((await call(['run', ...study])).stdout);
         assert.equal(report.answer.text.slice(0, answer.length), answer);
-        const explained = JSON.parse((await call(['explain', ...study, '--point', '1', '--point', '2'])).stdout);
+        const explained = JSON.parse((await call(['explain', ...study, '--point', '1', '--point', rival])).stdout);
         assert.equal(explained.comparison.slice(0, explanation.length), explanation);
       });
     });

@@ -2,18 +2,18 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { offerChanges } from '../driver/changes/offer-changes.ts';
+import { offerTuning } from '../driver/changes/offer-tuning.ts';
 import { createAnalyzer } from '../language/analyze.ts';
 import { applyEdits } from '../language/syntax/source-tokens.ts';
 import type { ExperimentReport } from '../runtime/api/report.ts';
 import { createExpansion } from '../runtime/operations/expand.ts';
 import { runExperiment } from '../runtime/operations/run-experiment.ts';
+import { searchInThread } from '../runtime/operations/search/search-in-thread.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { createReport } from '../runtime/report/create-report.ts';
 import { plannedFile } from './examples/planned-file.ts';
 import { explainHere } from './runtime/operations/explain/sweep-here.ts';
 import { IS_EXHAUSTIVE, itLong } from './size.ts';
-import { offerTuning } from '../driver/changes/offer-tuning.ts';
-import { searchInThread } from '../runtime/operations/search/search-in-thread.ts';
 
 const POINTS = { everyStep: 0, fewerRounds: 1, fewerBytes: 2 };
 const services = { catalog: builtinCatalog, analyze: createAnalyzer(builtinCatalog) };
@@ -37,7 +37,9 @@ async function applyRate(text: string, point: number): Promise<string> {
 async function reportOf(text: string, name: string): Promise<ExperimentReport> {
   const { plan } = await plannedFile(text);
   const experiment = plan.experiments.find((one) => one.name === name) ?? assert.fail(name);
-  return createReport(experiment, [...(experiment.search ? searchInThread : runExperiment)(experiment, builtinCatalog)]);
+  return createReport(experiment, [
+    ...(experiment.search ? searchInThread : runExperiment)(experiment, builtinCatalog),
+  ]);
 }
 
 describe('the study tutorial', () => {

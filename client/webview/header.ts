@@ -14,6 +14,7 @@ import { statusSentence } from './status-sentence.ts';
 
 export interface Header {
   readonly element: HTMLElement;
+  readonly answer: HTMLElement;
   readonly warnings: SentenceList;
   /** Without the reason, the warnings, and the tag that an edit adds. */
   countWords(): number;
@@ -83,6 +84,7 @@ export function createHeader(
       progress,
       announcement,
     ),
+    answer,
     warnings,
     countWords: () =>
       [

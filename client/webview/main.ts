@@ -182,7 +182,7 @@ function show(view: ResultsView): void {
   )
     nCharts = charts.show(marked(view));
   claims.show(view.report?.expectations ?? [], view.state !== 'running');
-  firstScreen.fit(view, headline?.warnings ?? []);
+  firstScreen.fit(view, headline);
   charts.setBelowFirst([...firstScreen.belowChart, unfinished.element]);
   searches.show(view.report, view.state === 'running');
   if (view.report) failures.show(view.report);

@@ -36,7 +36,7 @@ describe('the answer in the panel', () => {
 
   it('has its reason, and explains the winner against its rival in the colours of the legend', async () => {
     assert.match(
-      await textOf(part('.reason')),
+      await textOf(part(':is(.reason, .reason-below) p')),
       /^A step takes 110 ms with period = 8 and 410 ms with period = 2; most of/,
     );
     await part('.reason button').click();
@@ -62,7 +62,7 @@ describe('the answer in the panel', () => {
     await bars.hover({ position: mark });
     await host.panel.getByText('Click to open this run').waitFor();
     await bars.click({ position: mark });
-    await part('.chart + .chart + .point').getByText('The busiest link is pc').waitFor();
+    await part('.chart ~ .chart + .point').getByText('The busiest link is pc').waitFor();
     assert.equal(await textOf(part('.point h2')), 'period = 1');
     const top = await topOf(part('.point'));
     assert.ok(top > SIZE.height / 4 && top < SIZE.height / 2, `${top}`);
@@ -84,7 +84,7 @@ describe('the answer in the panel', () => {
       vary alg = [ring, recursiveDoubling]
       vary size = 1 KiB .. 64 MiB by *16
     }`);
-    const winners = part('.chart + .scoreboard strong');
+    const winners = part('.chart ~ .scoreboard strong');
     assert.equal(await winners.count(), 5);
     await winners.last().click();
     assert.equal(await textOf(part('.scoreboard + .point h2')), 'ring, size = 64 MiB');

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { openPlainPanel, type PlainPanel } from './harness/plain-panel.ts';
+import { readPlots } from './harness/read-panel.ts';
 
 const SIZE = { width: 504, height: 666 };
 
@@ -55,7 +56,6 @@ describe('the first screen', () => {
         second,
       ] as const) {
         await host.show(view);
-        await host.shoot(`steady-${name}-${view.state}${'changed' in view}`);
         assert.equal((await boxOf('.plot')).y, y, view.state);
       }
     });
@@ -64,7 +64,10 @@ describe('the first screen', () => {
   it('names a smooth curve and its experiment once, and explains it with one chart', async () => {
     await host.run(single(0.1));
     assert.equal((await part('header').innerText()).match(/\bone\b/g)?.length, 1);
-    assert.equal(await part('.chart').first().locator(':is(h2:not(.visually-hidden), .legend, .smoothing):visible').count(), 0);
+    assert.equal(
+      await part('.chart').first().locator(':is(h2:not(.visually-hidden), .legend, .smoothing):visible').count(),
+      0,
+    );
     await part('.reason button').click();
     await part('.explanation-text').waitFor();
     await host.shoot('explain-one-chart');
@@ -73,7 +76,7 @@ describe('the first screen', () => {
     assert.ok((await part('.point .chart').count()) > 1);
   });
 
-  it('shows the table of tuned methods once', async () => {
+  it('shows the table of tuned methods once, below the first chart', async () => {
     await host.run(`experiment tuned {
       train softmaxRegression(iris, batch: b) with m for 20 steps
       vary m = [sgd(lr), adam(lr)]
@@ -82,5 +85,26 @@ describe('the first screen', () => {
     }`);
     await host.shoot('tuned-two-axes');
     assert.equal(await part('.summary-cells').count(), 1);
+    assert.equal(await part('.chart').nth(1).locator('.summary-cells').count(), 1);
+  });
+
+  it('opens, saves and explains the run that a chart with a selection shows', async () => {
+    await host.run(`experiment selected {
+      train quadratic with momentum(rate, mu) for 20 steps
+      vary rate = [0.1, 0.3]
+      vary mu = [0, 0.5]
+      measure trace(every: 1)
+      chart line(x: step, y: loss[rate: 0.3], series: mu)
+    }`);
+    const canvas = part('.plot > canvas').first();
+    const [{ mark }] = await canvas.evaluateAll(readPlots);
+    await canvas.click({ position: mark });
+    await host.panel.getByRole('button', { name: 'Save model' }).click();
+    await part('.reason button').click();
+    await part('.explanation-text').nth(1).waitFor();
+    const asked = host.messages.flatMap((one) =>
+      one.type === 'details' || one.type === 'saveModel' ? `${one.type} ${one.axes.rate}` : [],
+    );
+    assert.deepEqual([...new Set(asked)], ['details 0.3', 'saveModel 0.3']);
   });
 });

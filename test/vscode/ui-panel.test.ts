@@ -173,7 +173,10 @@ describe('the results in a small panel', () => {
     await host.run(MANY_WARNINGS);
     const warnings = host.panel.locator('.warnings');
     assert.match(String(await warnings.allTextContents()), /optimistic.*corrupted workers/);
-    assert.deepEqual(await warnings.evaluateAll((all) => all.map((node) => node.scrollHeight - node.clientHeight)), [0, 0]);
+    assert.deepEqual(
+      await warnings.evaluateAll((all) => all.map((node) => node.scrollHeight - node.clientHeight)),
+      [0, 0],
+    );
   });
 });
 

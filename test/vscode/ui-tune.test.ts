@@ -27,8 +27,12 @@ describe('Tune each method', () => {
       const shoot = (name: string) => TAKES_SHOTS && page.screenshot({ path: `out/shots/tune-${where}-${name}.png` });
       /** VS Code has a panel for each experiment, and the playground has one for all. */
       const showOriginal = () =>
-        page.locator(where === 'panel' ? '.tab:has-text("slow results")' : '.lenses button:has-text("Run")').first().click();
-      const hasTab = (name: string) => where === 'panel' && page.locator('.tab.active', { hasText: `${name} results` }).waitFor();
+        page
+          .locator(where === 'panel' ? '.tab:has-text("slow results")' : '.lenses button:has-text("Run")')
+          .first()
+          .click();
+      const hasTab = (name: string) =>
+        where === 'panel' && page.locator('.tab.active', { hasText: `${name} results` }).waitFor();
 
       async function cancel(): Promise<void> {
         await hasTab('slowTuned');
@@ -51,8 +55,10 @@ describe('Tune each method', () => {
 
       await run(ORDINARY);
       await panel.locator('.lead', { hasText: /^momentum ends .*at these rates/ }).waitFor();
-      await until('the tooltip has the cost', async () => /39 runs.*~\d/.test(String(await button.getAttribute('title'))));
-      console.log('DBG',await button.getAttribute('title'));
+      await until('the tooltip has the cost', async () =>
+        /39 runs.*~\d/.test(String(await button.getAttribute('title'))),
+      );
+      console.log('DBG', await button.getAttribute('title'));
       if (where === 'panel') await lines.filter({ hasText: /ranks\sm\sby\slowest\sfinal\sloss/ }).waitFor();
       await shoot('offer');
       await button.click();
@@ -61,7 +67,11 @@ describe('Tune each method', () => {
       const chart = panel.locator('.chart').first();
       await shoot('ranking');
       assert.equal(await chart.locator('.axis-title.below').textContent(), 'lr');
-      assert.ok(await chart.locator('.legend').evaluate((node) => scrollY === 0 && node.getBoundingClientRect().bottom <= innerHeight));
+      assert.ok(
+        await chart
+          .locator('.legend')
+          .evaluate((node) => scrollY === 0 && node.getBoundingClientRect().bottom <= innerHeight),
+      );
       assert.deepEqual(await problems(), []);
       if (where === 'panel') await createWorkbench(page).command('File: Save All');
     });

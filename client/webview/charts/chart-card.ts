@@ -51,7 +51,10 @@ export function createChartCard(
       answer.replaceChildren(...(said === undefined ? [] : withBoldNames(said)));
       heading.replaceChildren(labelNode(title));
       // Screen readers still find the heading.
-      heading.classList.toggle('visually-hidden', title === '' || title === report.title || repeatsAxes(chart));
+      heading.classList.toggle(
+        'visually-hidden',
+        title === '' || title === report.title || (onSave !== undefined && repeatsAxes(chart)),
+      );
       save.setAttribute('aria-label', title ? `Save ${title}: picture, drawing, table or Vega-Lite` : SAVE);
     },
   };

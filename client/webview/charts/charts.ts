@@ -5,6 +5,7 @@ import { type ChartModel, type ExperimentReport, SEARCH_RUNS } from '../../../ru
 import { answerOf } from '../../../runtime/charts/drawing/answer.ts';
 import { heatmapsOf } from '../../../runtime/charts/drawing/facets.ts';
 import { withoutEarlierRun } from '../../../runtime/charts/drawing/without-earlier-run.ts';
+import { isSummary } from '../../../runtime/charts/tables/summary-table.ts';
 import type { ChartSettings, EarlierChart, ResultsView } from '../../messages.ts';
 import { createScoreboard, type Scoreboard } from '../answer/scoreboard.ts';
 import { createEarlierRun, withEarlier } from '../earlier-run.ts';
@@ -115,7 +116,10 @@ export function createCharts({
     arrange(searchProgress, partsIn(searchProgress));
     arrange(ownMetrics, partsIn(ownMetrics));
     const leading = all.find(({ model }) => model.kind !== 'heatmap' && model.placement === 'first') ?? all.at(0);
-    const top = leading ? [leading.part, ...(scoreboard.show(report) ? [scoreboard.element] : [])] : [];
+    // The default table of tuned methods is their scoreboard.
+    const tuned = all.find(({ model }) => isSummary(model) && model.title === report?.scoreboard?.title);
+    const board = scoreboard.show(report) ? scoreboard.element : tuned?.part;
+    const top = leading ? [leading.part, ...(board ? [board] : [])] : [];
     if (!top.includes(scoreboard.element)) scoreboard.element.remove();
     const parts = [...new Set([...top, ...partsIn(root)])];
     const anchor = all.findLast(({ model, container }) => !model.isDefault && container === root) ?? all.at(0);

@@ -22,7 +22,8 @@ export function describeCall(node: AstNode, kind: AnyDescriptor, catalog: Catalo
     docs.fence(docs.signatureOf(kind)),
     docs.describeKnownNames(kind),
     rowsOf(false).join('\n'),
-    kind.doc,
+    // Later paragraphs would not make sense without the earlier ones.
+    lengthOf(kind.doc) <= MAX_WORDS / 3 ? kind.doc : kind.doc.split('\n\n')[0],
     docs.describeExamples(kind),
     ...kind.cites.map(docs.describeCitation),
   ];

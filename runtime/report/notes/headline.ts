@@ -8,6 +8,8 @@ import { BEST_POINT, isPartial } from '../../charts/drawing/search-answer.ts';
 
 export interface Headline {
   readonly answer: string | undefined;
+  /** The end of `answer`, if it has a second sentence. */
+  readonly continuation?: string;
   readonly warnings: readonly string[];
   readonly notes: readonly string[];
 }
@@ -30,6 +32,7 @@ export function headlineOf(report: ExperimentReport): Headline {
   const fidelity = engines ? [`the network is simulated with fidelity ${engines}`] : [];
   return {
     answer: composeAnswer(verdict, report.answer)?.text,
+    ...(verdict.length > 1 && { continuation: verdict[1].text }),
     warnings: [...failed, ...others.filter((note) => !isDescription(note)).map(textOfNote)].map(asSentence),
     notes: [...others.filter(isDescription).map(textOfNote), ...fidelity].map(asSentence),
   };

@@ -8,24 +8,51 @@ import { lastReport, tune } from './tuning-harness.ts';
 
 const PAIR = 'vary m = [sgd(0.1), adam(0.01)]';
 const PLAIN = 'quadratic with m for 10 steps';
-const TIMED = 'softmaxRegression(iris) with m across workers(2, computeTime: 50 ms) on ring(2, bandwidth: 1 Mbps) using ring';
-const study = (train: string, ...lines: string[]): string => `experiment e {\n  train ${[train, ...lines].join('\n  ')}\n}\n`;
+const TIMED =
+  'softmaxRegression(iris) with m across workers(2, computeTime: 50 ms) on ring(2, bandwidth: 1 Mbps) using ring';
+const study = (train: string, ...lines: string[]): string =>
+  `experiment e {\n  train ${[train, ...lines].join('\n  ')}\n}\n`;
 
 /** A text, and a part of the added experiment. */
 const EDITS: Readonly<Record<string, readonly [string, string]>> = {
-  'calls with a claim': [study(PLAIN, PAIR, 'let gain = loss / loss[m: sgd(0.1)]', 'expect gain > 0'), '[sgd(lr), adam(lr)] search'],
-  'named and wrapped methods': [`optimizer base = adam(0.1)\n${study(PLAIN, 'vary m = [base, clipped(base, 1)]')}`, '("base", adam(lr)), ("clipped", clipped(adam(lr), 1))'],
-  'a written method with a bounded default': [`optimizer own(a: fraction = 0.1) { x = x - a * gradient }\n${study(PLAIN, 'vary m = [own, adam(0.1)]')}`, 'own(a: min(lr, 1))'],
+  'calls with a claim': [
+    study(PLAIN, PAIR, 'let gain = loss / loss[m: sgd(0.1)]', 'expect gain > 0'),
+    '[sgd(lr), adam(lr)] search',
+  ],
+  'named and wrapped methods': [
+    `optimizer base = adam(0.1)\n${study(PLAIN, 'vary m = [base, clipped(base, 1)]')}`,
+    '("base", adam(lr)), ("clipped", clipped(adam(lr), 1))',
+  ],
+  'a written method with a bounded default': [
+    `optimizer own(a: fraction = 0.1) { x = x - a * gradient }\n${study(PLAIN, 'vary m = [own, adam(0.1)]')}`,
+    'own(a: min(lr, 1))',
+  ],
   'labelled rows': [study(PLAIN, 'vary (title, m) = [("A", sgd(0.1)), ("B", adam(0.1))]'), '("B", adam(lr))'],
-  'a column of rates': [study('quadratic with m(r) for 10 steps', 'vary (m, r) = [(sgd, 0.1), (adam, 0.01)]'), 'vary m = [sgd(lr), adam(lr)]'],
-  'a function of a second axis': [`fn heavy(b: fraction) = momentum(0.1, b)\n${study(PLAIN, 'vary m = [heavy(beta), adam(0.1)]', 'vary beta = [0.5, 0.8]')}`, 'momentum(lr: lr, momentum: beta)'],
+  'a column of rates': [
+    study('quadratic with m(r) for 10 steps', 'vary (m, r) = [(sgd, 0.1), (adam, 0.01)]'),
+    'vary m = [sgd(lr), adam(lr)]',
+  ],
+  'a function of a second axis': [
+    `fn heavy(b: fraction) = momentum(0.1, b)\n${study(PLAIN, 'vary m = [heavy(beta), adam(0.1)]', 'vary beta = [0.5, 0.8]')}`,
+    'momentum(lr: lr, momentum: beta)',
+  ],
   'a taken name': [`let lr = 0.1\n${study(PLAIN, 'vary m = [sgd(lr), adam(lr)]')}`, 'search lr2'],
   'several seeds': [study('softmaxRegression(iris, batch: 4) with m for 5 steps', PAIR, 'repeat 3'), 'within 39 runs'],
-  'validation rows': [study('softmaxRegression(prepared(iris, validation: 20%)) with m for 5 steps', PAIR, 'chart bar(x: m, y: validationAccuracy)'), 'maximize validationAccuracy'],
+  'validation rows': [
+    study(
+      'softmaxRegression(prepared(iris, validation: 20%)) with m for 5 steps',
+      PAIR,
+      'chart bar(x: m, y: validationAccuracy)',
+    ),
+    'maximize validationAccuracy',
+  ],
   'a target': [study(`${TIMED} until loss < 0.5 within 10 steps`, PAIR), 'minimize wallClock'],
   'a time budget': [study(`${TIMED} for 1 s`, PAIR), 'minimize loss'],
   'timed fixed steps': [study(`${TIMED} for 10 steps`, PAIR), 'vary lr = 0.0001 .. 100 in 13 log }'],
-  'a race in bytes': [study(`${TIMED} for 10 steps`, PAIR, 'chart line(x: bytesSent, y: accuracy, series: m)'), 'chart line(x: bytesSent, y: accuracy'],
+  'a race in bytes': [
+    study(`${TIMED} for 10 steps`, PAIR, 'chart line(x: bytesSent, y: accuracy, series: m)'),
+    'chart line(x: bytesSent, y: accuracy',
+  ],
 };
 
 describe('Tune each method', () => {
@@ -34,7 +61,10 @@ describe('Tune each method', () => {
       const { edited, issues, note } = await tune(text);
       assert.ok(edited.startsWith(text));
       assert.ok(edited.slice(text.length).replace(/\s+/g, ' ').includes(part), note + edited);
-      assert.deepEqual(issues.map(({ message }) => message), []);
+      assert.deepEqual(
+        issues.map(({ message }) => message),
+        [],
+      );
       const again = await tune(edited);
       assert.deepEqual([again.experiment, again.edits], ['eTuned', []]);
     });
@@ -43,9 +73,15 @@ describe('Tune each method', () => {
   it('finds the rate of a plugin', async () => {
     const { params, ...adam } = builtinCatalog.find('optimizer', 'adam')!;
     const plugin = { ...adam, name: 'external', params: { stepSize: params.lr }, check: undefined, unused: undefined };
-    const find = ((category, name) => category === 'optimizer' && name === plugin.name ? plugin : builtinCatalog.find(category, name)) as Catalog['find'];
+    const find = ((category, name) =>
+      category === 'optimizer' && name === plugin.name
+        ? plugin
+        : builtinCatalog.find(category, name)) as Catalog['find'];
     const catalog = { ...builtinCatalog, kinds: [...builtinCatalog.kinds, plugin], find };
-    const { edited } = await tune(study(PLAIN, 'vary m = [sgd(0.1), external(0.1)]'), { catalog, analyze: createAnalyzer(catalog) });
+    const { edited } = await tune(study(PLAIN, 'vary m = [sgd(0.1), external(0.1)]'), {
+      catalog,
+      analyze: createAnalyzer(catalog),
+    });
     assert.match(edited, /external\(lr\)/);
   });
 

@@ -50,7 +50,6 @@ describe('the winner after Tune each method', () => {
       const [first] = rankingOf(await lastReport(edited)).ranking;
       const fine = textWith('lr', 'vary lr = 0.0001 .. 100 in 49 log\n repeat 8\n seed 100\n');
       const { ranking, nLeaders } = rankingOf(await lastReport(fine));
-      console.log('DBG',first.axes.m,nLeaders,String(ranking.map(r=>r.axes.m)));
       if (!ranking.slice(0, nLeaders).some(({ axes }) => axes.m === first.axes.m)) wrong.push(methods);
     }
     assert.ok(wrong.length <= 0.15 * comparisons.length, wrong.join('\n'));

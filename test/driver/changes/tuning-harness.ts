@@ -21,5 +21,7 @@ export async function tune(text: string, services = builtin) {
 export async function lastReport(text: string): Promise<ExperimentReport> {
   const { planned, issues } = await builtin.analyze(text, uri);
   const experiment = planned?.plan.experiments.at(-1) ?? assert.fail(issues.map(({ message }) => message).join('\n'));
-  return createReport(experiment, [...(experiment.search ? searchInThread : runExperiment)(experiment, builtinCatalog)]);
+  return createReport(experiment, [
+    ...(experiment.search ? searchInThread : runExperiment)(experiment, builtinCatalog),
+  ]);
 }

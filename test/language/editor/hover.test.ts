@@ -21,7 +21,7 @@ describe('hover', () => {
     [
       'a kind',
       'topology p = to|rus(8, 8, bandwidth: 16 GB/s)',
-      ['torus(dims...', 'Directed links', 'latency: time = 0 s'],
+      ['torus(dims...', 'Side lengths', 'latency: time = 0 s'],
     ],
     ['a parameter', 'topology p = torus(8, 8, band|width: 16 GB/s)', ['above 0 B/s', 'required', 'per direction']],
     ['a quantity', 'let q = 16 G|B/s', ['a bandwidth', '16,000,000,000 B/s', '128 Gbps', '14.9012 GiB/s']],
@@ -50,6 +50,14 @@ describe('hover', () => {
       for (const part of parts) assert.ok(found.includes(part), `${part} is missing in:\n${found}`);
     });
   }
+
+  it('begins with the arguments of this call, and stays under 300 words', async () => {
+    const found = await hover('workers w = work|ers(4, corrupted: 25%)');
+    assert.ok(found.includes('- `corrupted`') && !found.includes('- `computeTime`'), found);
+    const long = await hover(`let a = 1\n/** ${'More words. '.repeat(200)}*/\nlet bi|g = a`);
+    assert.match(long, /More words/);
+    for (const text of [found, long]) assert.ok(text.split(/\s+/).length < 300);
+  });
 
   it('takes the comment above a declaration, not that of the file', async () => {
     const declaration = 'let bi|g = 64 MiB';
