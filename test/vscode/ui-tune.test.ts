@@ -58,7 +58,6 @@ describe('Tune each method', () => {
       await until('the tooltip has the cost', async () =>
         /39 runs.*~\d/.test(String(await button.getAttribute('title'))),
       );
-      console.log('DBG', await button.getAttribute('title'));
       if (where === 'panel') await lines.filter({ hasText: /ranks\sm\sby\slowest\sfinal\sloss/ }).waitFor();
       await shoot('offer');
       await button.click();
