@@ -62,7 +62,7 @@ describe('the answer in the panel', () => {
     await bars.hover({ position: mark });
     await host.panel.getByText('Click to open this run').waitFor();
     await bars.click({ position: mark });
-    await part('.chart ~ .chart + .point').getByText('The busiest link is pc').waitFor();
+    await part('.chart ~ .chart + .point').getByText('2 links are about equally busy').waitFor();
     assert.equal(await textOf(part('.point h2')), 'period = 1');
     const top = await topOf(part('.point'));
     assert.ok(top > SIZE.height / 4 && top < SIZE.height / 2, `${top}`);
