@@ -4,8 +4,9 @@ import { offerTuning, type TuningServices } from '../driver/changes/offer-tuning
 import { elaborated } from '../language/document-analysis.ts';
 import type { ActionSource } from '../language/editor/actions/code-actions.ts';
 import { estimatedLabel, type Machine } from '../language/editor/hints/run-time-label.ts';
+import * as ast from '../language/generated/ast.ts';
 import { estimateSeconds, roughTime } from '../language/semantics/estimates/estimate-time.ts';
-import { unaffectedExperiments } from '../language/semantics/unaffected-experiments.ts';
+import { unaffectedPlanOf } from '../language/semantics/unaffected-experiments.ts';
 import type { Catalog } from '../runtime/api/descriptor.ts';
 import { type Experiment, PLAN_VERSION } from '../runtime/api/plan.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
@@ -25,7 +26,7 @@ export async function createDurations(machine: Machine, catalog: Catalog): Promi
   const times = await machine.readTimes?.();
   return (tuned, original) => {
     const seconds = knownSeconds(tuned, catalog);
-    if (seconds !== undefined) return estimatedLabel(tuned, seconds, machine.nWorkers, times) ?? '~1 s';
+    if (seconds !== undefined) return estimatedLabel(tuned, seconds, machine.nWorkers, times) ?? 'a few seconds';
     const factor = Math.round(countRuns(tuned) / countRuns(original));
     const measured = times?.lastRunOf(original);
     return measured ? `~${roughTime(Math.max(1, factor * measured))}` : `~${factor} times as long as this run`;
@@ -38,10 +39,12 @@ export const tuningActions: ActionSource = async (document, { range, context }, 
   const { line } = range.start;
   const hasCommand = client.commands?.includes(TUNE_COMMAND);
   const isAutomatic = context.triggerKind === CodeActionTriggerKind.Automatic;
-  const plan = unaffectedExperiments(elaborated(document, catalog)).find(({ node }) => {
-    const { start, end } = node.$cstNode!.range;
+  const node = (document.parseResult.value as ast.Model).declarations.filter(ast.isExperiment).find(({ $cstNode }) => {
+    const { start, end } = $cstNode!.range;
     return isAutomatic ? hasCommand && line === start.line : start.line <= line && line <= end.line;
-  })?.plan;
+  });
+  if (!node?.statements.some(ast.isTrain)) return [];
+  const plan = unaffectedPlanOf(node, elaborated(document, catalog));
   const fixed = plan && fixedRatesOf(plan);
   if (!fixed) return [];
   const uri = String(document.uri);

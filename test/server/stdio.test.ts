@@ -82,6 +82,19 @@ describe('the language server over standard streams', () => {
     assert.deepEqual(await titles({ commands: ['syncline.runExperiment'], icons: false }), ['Run (2 points)']);
   });
 
+  itLong('offers Tune each method as an edit to clients without its command', async () => {
+    const server = await sharedServer();
+    const uri = 'file:///somewhere/rates.syncline';
+    const text = 'experiment e {\n  train quadratic with m for 5 steps\n  vary m = [sgd(0.1), adam(0.1)]\n}\n';
+    server.notify('textDocument/didOpen', { textDocument: { uri, languageId: 'syncline', version: 1, text } });
+    const at = { line: 2, character: 2 };
+    const question = { textDocument: { uri }, range: { start: at, end: at }, context: { diagnostics: [] } };
+    assert.match(
+      JSON.stringify(await server.request('textDocument/codeAction', question)),
+      /Tune each method.*experiment eTuned/,
+    );
+  });
+
   itLong('sends diagnostics under the URI as the editor spelled it', async () => {
     const server = await sharedServer();
     for (const uri of ['file:///C:/runs/a.syncline', 'file:///c%3A/runs/b.syncline', 'file:///C:/runs/c(1).syncline']) {

@@ -1,12 +1,11 @@
 /** From a comparison at usual rates to the tuned ranking, in VS Code and in the playground on a small laptop. */
 import assert from 'node:assert/strict';
-import { IS_EXHAUSTIVE } from '../size.ts';
 import { createWorkbench, TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { HOSTS, itIn } from './harness/panel-hosts.ts';
 import { until } from './harness/until.ts';
 
 const ORDINARY = `experiment ordinary {
-  train softmaxRegression(${IS_EXHAUSTIVE ? 'digits' : 'iris'}, batch: 32) with m for 300 steps
+  train softmaxRegression(digits, batch: 32) with m for 300 steps
   vary m = [sgd(0.1), adam(0.001), momentum(0.1, 0.9)]
 }
 `;
@@ -56,7 +55,7 @@ describe('Tune each method', () => {
       await run(ORDINARY);
       await panel.locator('.lead', { hasText: /^momentum ends .*at these rates/ }).waitFor();
       await until('the tooltip has the cost', async () =>
-        /39 runs.*~\d/.test(String(await button.getAttribute('title'))),
+        /39 runs.*(~\d|seconds)/.test(String(await button.getAttribute('title'))),
       );
       if (where === 'panel') await lines.filter({ hasText: /ranks\sm\sby\slowest\sfinal\sloss/ }).waitFor();
       await shoot('offer');

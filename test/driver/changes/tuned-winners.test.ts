@@ -40,7 +40,7 @@ const rankingOf = ({ comparison }: ExperimentReport) => comparison!.criteria[0].
 
 describe('the winner after Tune each method', () => {
   itLong('leads a fine grid in 85 % of the comparisons', async () => {
-    const comparisons = IS_EXHAUSTIVE ? COMPARISONS : COMPARISONS.slice(0, 2);
+    const comparisons = IS_EXHAUSTIVE ? COMPARISONS : COMPARISONS.slice(0, 1);
     const wrong: string[] = [];
     for (const [problem, rest, methods] of comparisons) {
       const textWith = (rate: string, lines = ''): string =>
