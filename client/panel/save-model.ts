@@ -6,7 +6,7 @@ import type { AskOfPoint, PlaceOfPoint } from './ask-of-point.ts';
 import { dataFileName } from './file-name.ts';
 import { MODEL_FORMATS, MODEL_PROMPT, modelCsv, newRowsFile, rowAt, UNFINISHED_RUN } from './model-formats.ts';
 import { choosePoint } from './save-point.ts';
-import { askForFile, say, write } from './save-results.ts';
+import { askForFile, dialogFolder, say, write } from './save-results.ts';
 
 /** Arguments of the command; the user is asked for missing ones. */
 export interface ModelToSave {
@@ -59,12 +59,11 @@ export async function saveModel(
   return write(new TextEncoder().encode(modelCsv(model)), file, withoutMarkup(notes));
 }
 
-async function askForRows({ uri }: Results): Promise<vscode.Uri | undefined> {
-  const defaultUri = vscode.Uri.joinPath(vscode.Uri.parse(String(uri)), '..');
+async function askForRows(results: Results): Promise<vscode.Uri | undefined> {
   const chosen = await vscode.window.showOpenDialog({
     title: 'Table with the rows to predict',
     openLabel: 'Predict',
-    defaultUri,
+    defaultUri: dialogFolder(results),
   });
   return chosen?.[0];
 }

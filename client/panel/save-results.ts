@@ -124,11 +124,15 @@ async function chooseChart(titles: readonly string[]): Promise<number | undefine
 }
 
 /** Suggests the folder of the file that was run. Untitled files, and texts of past runs, are in none. */
-export async function askForFile({ uri, source = uri }: Results, name: string, filters: Record<string, string[]>) {
-  const isInFolder = vscode.workspace.fs.isWritableFileSystem(source.scheme) !== undefined;
-  const folder = isInFolder ? vscode.Uri.joinPath(source, '..') : vscode.workspace.workspaceFolders?.[0]?.uri;
+export async function askForFile(results: Results, name: string, filters: Record<string, string[]>) {
+  const folder = dialogFolder(results);
   const defaultUri = folder && vscode.Uri.joinPath(folder, name);
   return vscode.window.showSaveDialog({ defaultUri, filters });
+}
+
+export function dialogFolder({ uri, source = uri }: Results): vscode.Uri | undefined {
+  const isInFolder = vscode.workspace.fs.isWritableFileSystem(source.scheme) !== undefined;
+  return isInFolder ? vscode.Uri.joinPath(source, '..') : vscode.workspace.workspaceFolders?.[0]?.uri;
 }
 
 export async function write(

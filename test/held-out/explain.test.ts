@@ -43,6 +43,15 @@ describe('the explanation of a training with test samples', () => {
     assert.match(trainingLimitations(found).join(), /test samples took part/);
   });
 
+  itLong('does not lead with a large relative harm to a model that is far better than a constant', async () => {
+    const shorter = (lr: unknown): string => wide(lr).replace('1000 steps', '500 steps');
+    const [{ edits, list }] = (await explained(shorter(0.02))).changes;
+    assert.ok(list && 'value' in edits[0]);
+    const { runs } = run(await planned(`${shorter('lr')}\nvary lr = [0.02, ${edits[0].value}]`));
+    const [before, after] = runs.map(({ metrics }) => Number(metrics.testLoss));
+    assert.ok(after < 1.5 * before, `from ${before} to ${after}`);
+  });
+
   itLong('lowers the test loss if a chart asks for it', async () => {
     const { metric, loss, changes, leadingList } = await explained(`${wide(0.3)}\nchart line(x: step, y: testLoss)`);
     assert.deepEqual([metric, leadingList], ['testLoss', 'learning']);

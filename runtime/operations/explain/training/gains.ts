@@ -79,7 +79,8 @@ export function testHarmOf(pairs: readonly RerunPair[]): TrainingChange['testHar
   if (tested.length === 0) return undefined;
   const from = sampleMean(tested.map(({ before }) => before.loss));
   const to = sampleMean(tested.map(({ after }) => after.loss));
-  return to - from > tested[0].before.margin ? { from, to } : undefined;
+  const margin = sampleMean(tested.map(({ before }) => before.margin));
+  return to - from > margin ? { from, to } : undefined;
 }
 
 /** In the steps to the higher of the two final losses. */
