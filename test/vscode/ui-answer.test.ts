@@ -42,6 +42,7 @@ describe('the answer in the panel', () => {
     await part('.reason button').click();
     await part('.explanation-text').nth(1).waitFor();
     assert.ok((await topOf(part('.explanation-text'))) < SIZE.height - 150);
+    await host.panel.getByRole('button', { name: /Show all \d+ charts/ }).click();
     assert.deepEqual(await part('.curve-key .level').allInnerTexts(), ['period = 8', 'period = 2']);
     const legend = await coloursOf(part('.charts .legend').first());
     assert.deepEqual(await coloursOf(part('.curve-key')), [legend[2], legend[1]]);
@@ -62,7 +63,7 @@ describe('the answer in the panel', () => {
     await bars.hover({ position: mark });
     await host.panel.getByText('Click to open this run').waitFor();
     await bars.click({ position: mark });
-    await part('.chart ~ .chart + .point').getByText('2 links are about equally busy').waitFor();
+    await part('.chart ~ .chart + .point').getByText('The busiest link is pc').waitFor();
     assert.equal(await textOf(part('.point h2')), 'period = 1');
     const top = await topOf(part('.point'));
     assert.ok(top > SIZE.height / 4 && top < SIZE.height / 2, `${top}`);

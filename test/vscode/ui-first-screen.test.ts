@@ -98,6 +98,8 @@ describe('the first screen', () => {
     }`);
     const canvas = part('.plot > canvas').first();
     const [{ mark }] = await canvas.evaluateAll(readPlots);
+    await canvas.hover({ position: mark });
+    await host.panel.getByText('Click to open this run').waitFor();
     await canvas.click({ position: mark });
     await host.panel.getByRole('button', { name: 'Save model' }).click();
     await part('.reason button').click();

@@ -64,7 +64,14 @@ export function createFirstScreen(header: Header, reason: ReasonLine): FirstScre
         movedAnswer.replaceChildren(...withBoldNames(continuation));
         movedAnswer.hidden = false;
       }
-      document.body.style.setProperty('--header-height', `${header.element.offsetHeight}px`);
+      document.body.style.setProperty('--above-plot', `${header.element.offsetHeight + heightAbovePlot()}px`);
     },
   };
+}
+
+/** px of the first chart's title and legend. */
+function heightAbovePlot(): number {
+  const chart = document.querySelector('.charts > .chart');
+  const plot = chart?.querySelector('.plot');
+  return chart && plot ? plot.getBoundingClientRect().top - chart.getBoundingClientRect().top : 0;
 }

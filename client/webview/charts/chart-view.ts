@@ -187,6 +187,9 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     const hint = zoom && isOutOfView(shown) ? ` ${UNZOOM_HINT}` : '';
     note.textContent = problem ?? chartNote({ ...shown, caption: undefined }) + hint;
     note.hidden = note.textContent === '';
+    // A chart over the rate is expected to have diverged runs, so their list follows the plot.
+    const next = series?.placement === 'first' ? caption : titles.above;
+    if (note.nextElementSibling !== next) next.before(note);
     // A table has its caption in its own note.
     caption.textContent = isSummary(shown) ? '' : unicodeText(shown.caption ?? '');
     caption.hidden = caption.textContent === '';
