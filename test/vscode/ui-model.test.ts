@@ -1,6 +1,6 @@
 /** A user starts from a published method, and saves the predictions of its run. */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { beginScenario } from './harness/scenario.ts';
 
@@ -27,5 +27,19 @@ describe('the model of a run', () => {
       .split('\r\n');
     assert.match(header, /^row,label,prediction,/);
     assert.equal(rows.length, 30);
+
+    const lines = readFileSync(path.join(workspace.folder, 'grains.csv'), 'utf8').split('\n');
+    const [line, ...predicted] = rows[0].split(',');
+    writeFileSync(path.join(workspace.folder, 'new.csv'), `${lines[0]}\n${lines[Number(line) - 1]}\n`);
+    await panel.getByRole('button', { name: 'Save model' }).click();
+    await row('Predictions for new rows').click();
+    await row('new.csv').click();
+    await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).waitFor();
+    await row('new.csv').waitFor();
+    const target = path.join(workspace.folder, 'predicted.csv');
+    await page.locator('.quick-input-box input').fill(target);
+    await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+    await page.locator('.notification-toast', { hasText: 'Saved predicted.csv' }).waitFor();
+    assert.deepEqual(readFileSync(target, 'utf8').trim().split('\r\n'), [header, [2, ...predicted].join()]);
   });
 });
