@@ -4,10 +4,18 @@ import type { RunInput } from '../../runtime/api/run-input.ts';
 const isSame = (one: RunInput, other: RunInput): boolean =>
   one.role === other.role && one.text === other.text && one.hash === other.hash;
 
-/** The inputs of `before` that have other contents in `now`, or are missing there. */
-export function changedInputs(before: readonly RunInput[], now: readonly RunInput[]): readonly RunInput[] {
+/**
+ * The inputs of `before` that have other contents in `now`, or are missing there. A file that the `edited` text of the
+ * experiment no longer names is only no longer used.
+ */
+export function changedInputs(
+  before: readonly RunInput[],
+  now: readonly RunInput[],
+  edited?: string,
+): readonly RunInput[] {
   return before.flatMap((input) => {
     const atPath = now.find(({ path }) => path === input.path);
+    if (!atPath && input.role !== 'plugin' && edited?.includes(input.path) === false) return [];
     if (atPath ? isSame(input, atPath) : now.some((other) => isSame(input, other))) return [];
     // The hash of a model also changes with the modules that it imports.
     const modules = Object.entries(input.modules ?? {}).filter(

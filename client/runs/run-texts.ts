@@ -87,7 +87,11 @@ export function createRunTexts(language: Pick<SynclineLanguage, 'inputs' | 'onDi
       const text = await currentText(uri);
       const turned = runsOf(key).filter(([, one]) => {
         const before = one.changes;
-        one.changes = { isEdited: isEdited(one, text), inputs: inputs ? changedInputs(one.inputs ?? [], inputs) : [] };
+        const hasEdits = isEdited(one, text);
+        one.changes = {
+          isEdited: hasEdits,
+          inputs: inputs ? changedInputs(one.inputs ?? [], inputs, hasEdits ? text : undefined) : [],
+        };
         return summaryOf(before) !== summaryOf(one.changes);
       });
       if (turned.length > 0) changed.fire(turned.map(([run]) => run));

@@ -47,6 +47,8 @@ export interface Fix {
   readonly isLikely?: boolean;
   /** `true` if it copies the arguments of a call, so that it is offered even if their names are not declared yet. */
   readonly copiesArguments?: boolean;
+  /** Text that a suggestion also inserts elsewhere in the file. Lines and columns count from 1. */
+  readonly insertion?: { readonly line: number; readonly column: number; readonly text: string };
 }
 
 /**
@@ -71,6 +73,8 @@ export interface Finding {
   readonly stepRatio?: number;
   /** Name of the parameter that causes the problem. */
   readonly param?: string;
+  /** A text in the argument `param` that names nothing. It is marked itself, and each known name is a fix. */
+  readonly unknownText?: { readonly text: string; readonly known: readonly string[] };
   /** The arguments below are for the call that reads the file of the data set in `param`. That call is marked. */
   readonly isOfDataSource?: boolean;
   /** An argument that solves the problem, such as `fold: true`. The editor offers to add it. */

@@ -27,4 +27,10 @@ describe('the inputs of a run', () => {
     assert.deepEqual(changedInputs([model('a')], [model('b')]), [{ path: 'layers.py', role: 'data', hash: 'a' }]);
     assert.deepEqual(changedInputs([{ ...model('a'), modules: undefined }], [model('a')]), []);
   });
+
+  it('omit a table that the edited file no longer names', () => {
+    const table = { path: 'grains.csv', role: 'data', text: 'a,b' } as const;
+    assert.deepEqual(changedInputs([table], [], 'fromCsv("./customers.csv")'), []);
+    assert.deepEqual(changedInputs([table], [], 'fromCsv("./grains.csv")'), [table]);
+  });
 });

@@ -5,6 +5,7 @@ import { holdsNumbers, isPoint, isWhole, type PointRow, type Points, SUMMARY } f
 import { amountIn } from './amount-cell.ts';
 import { hasNumber, isEnumeration, type Preview, parseRow } from './preview.ts';
 import { countRecurring } from './row-kinds.ts';
+import { completeShortRows } from './short-rows.ts';
 
 /** The words of `SUMMARY` that mean a sum. */
 export const TOTAL = /total|sum|somme|gesamt|计/i;
@@ -20,7 +21,8 @@ export function sampleRows(
   notes: string[],
   knownWords: ReadonlySet<string> = new Set(),
 ): Points {
-  const rows = layout.rows.map((row) => parseRow(row, missing)).filter((row) => isWhole(row, layout, notes));
+  const parsed = layout.rows.map((row) => parseRow(row, missing));
+  const rows = completeShortRows(parsed, layout, notes).filter((row) => isWhole(row, layout, notes));
   const isNumeric = layout.head.map((_, column) => holdsNumbers(rows, column));
   const isComplete = ({ figures }: PointRow): boolean => isNumeric.every((numeric, i) => !numeric || figures[i]);
   const categories = isNumeric.map((numeric, column) => categoriesIn(numeric ? [] : rows, column, isNumeric));

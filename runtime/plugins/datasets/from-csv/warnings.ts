@@ -1,7 +1,8 @@
 /** Warnings about how a table was read. Those with a fix mark the whole call, so that the fix can change any argument. */
 import type { Finding } from '../../../api/issue.ts';
-import type { DataTable, TableColumn } from '../../../base/index.ts';
+import { conversionFactor, type DataTable, formatQuantity, type TableColumn } from '../../../base/index.ts';
 import { type Choice, MOST_CLASSES } from './choice.ts';
+import { scalingOf } from './features.ts';
 import { identifiersAmong } from './identifiers.ts';
 import { createMissingTest, isUsualMark, mayBeClass } from './missing-words.ts';
 
@@ -45,7 +46,13 @@ export function headerWarnings({ guess }: DataTable): Finding[] {
 }
 
 /** Words among numbers are categories, as in `2`, `4`, `more`, or marks for missing values. One fix covers all columns. */
-export function cellWarnings(columns: readonly TableColumn[], { categorical = [], missing = [] }: Choice): Finding[] {
+export function cellWarnings(
+  inputs: readonly TableColumn[],
+  others: readonly TableColumn[],
+  rows: readonly number[],
+  { categorical = [], missing = [] }: Choice,
+): Finding[] {
+  const columns = [...inputs, ...others];
   const mixed = columns.filter((column) => column.note && wordsAmongNumbers(column).length > 0);
   const categories = mixed.filter(({ cells }) => new Set(cells).size <= Math.min(MOST_CLASSES, cells.length / 2));
   const asCategories = listArgument('categorical', [...categorical, ...categories.map(({ header }) => header)]);
@@ -61,7 +68,12 @@ export function cellWarnings(columns: readonly TableColumn[], { categorical = []
       ? { hint, addArgument: asCategories, otherArgument: asMissing }
       : { hint, addArgument: asMissing };
   }
-  return columns.flatMap((column) => (column.note ? [leftOut(column.note, adviceFor(column))] : []));
+  function messageOf(note: string, column: TableColumn): string {
+    if (!column.numbers || !inputs.includes(column)) return note;
+    const mean = scalingOf(column.numbers, rows, false).mean / (conversionFactor(column) ?? 1);
+    return note.replace(/ignored$/, `replaced by the column's mean, ${formatQuantity(mean, '')}`);
+  }
+  return columns.flatMap((column) => (column.note ? [leftOut(messageOf(column.note, column), adviceFor(column))] : []));
 }
 
 function wordsAmongNumbers({ numbers, cells }: TableColumn): string[] {
