@@ -27,6 +27,8 @@ export const myKind = defineProblem({
     strongConvexity: 1,
     stiffness: 1,
     optimum: 0,
+    // If the loss is a mean over a data set, `posterior` needs its size:
+    // nSamples: data.descriptor.shape(data.values).nSamples,
   }),
   build: ({ dimension, noise }) => ({
     dimension,

@@ -1,8 +1,7 @@
 /** Adam: each coordinate is scaled by the magnitude of its past gradients. */
 import { defineOptimizer } from '../../api/method.ts';
 import { checkStepIsReached } from '../../api/usage.ts';
-import { gradientMethod, LR_PARAM, scheduled, WEIGHT_DECAY_PARAM } from '../../training/index.ts';
-import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
+import { gradientMethod, LR_PARAM, SCHEDULE_PARAM, scheduled, WEIGHT_DECAY_PARAM } from '../../training/index.ts';
 import {
   checkMoments,
   createMoments,

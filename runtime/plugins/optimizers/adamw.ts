@@ -1,8 +1,7 @@
 /** Adam with decoupled weight decay. */
 import { defineOptimizer } from '../../api/method.ts';
 import { checkStepIsReached, unusedIf } from '../../api/usage.ts';
-import { gradientMethod, LR_PARAM, scheduled } from '../../training/index.ts';
-import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
+import { gradientMethod, LR_PARAM, SCHEDULE_PARAM, scheduled } from '../../training/index.ts';
 import {
   checkMoments,
   createMoments,

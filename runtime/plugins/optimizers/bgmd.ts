@@ -16,10 +16,10 @@ import {
   LR_PARAM,
   MOMENTUM_PARAM,
   prefixState,
+  SCHEDULE_PARAM,
   STEP_BOUND_METRIC,
   scheduled,
 } from '../../training/index.ts';
-import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { createMemory, type MemoryKind } from './bgmd/memory.ts';
 import { blockSelectionFlops, createSelection, type Selection } from './bgmd/select-block.ts';
 import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';

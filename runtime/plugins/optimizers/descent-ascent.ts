@@ -1,8 +1,7 @@
 /** Simultaneous gradient descent-ascent, the baseline for games. */
 import { defineOptimizer } from '../../api/method.ts';
 import type { Mode } from '../../api/problem.ts';
-import { gradientMethod, LR_PARAM, STEP_BOUND_METRIC, scheduled } from '../../training/index.ts';
-import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
+import { gradientMethod, LR_PARAM, SCHEDULE_PARAM, STEP_BOUND_METRIC, scheduled } from '../../training/index.ts';
 import { CONTRACTION_METRIC, checkGameStep, contraction, gameStepBound, sizeOfMode } from './shared/game-steps.ts';
 
 /** |1 - lr m| */

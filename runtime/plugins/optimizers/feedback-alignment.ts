@@ -5,8 +5,14 @@ import type { Problem } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
 import { unusedIf } from '../../api/usage.ts';
 import { formatRounded } from '../../base/index.ts';
-import { checkStep, hasExactGradients, LR_PARAM, scheduled, startGradientMethod } from '../../training/index.ts';
-import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
+import {
+  checkStep,
+  hasExactGradients,
+  LR_PARAM,
+  SCHEDULE_PARAM,
+  scheduled,
+  startGradientMethod,
+} from '../../training/index.ts';
 
 export const feedbackAlignment = defineOptimizer({
   name: 'feedbackAlignment',

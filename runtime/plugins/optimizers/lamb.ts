@@ -2,8 +2,15 @@
  * Layer-wise Adam for large batches: steps in the direction of Adam, scaled by the norm of the weights of the layer.
  */
 import { defineOptimizer } from '../../api/method.ts';
-import { gradientMethod, LR_PARAM, layerSize, normOfLayer, scheduled, trustRatio } from '../../training/index.ts';
-import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
+import {
+  gradientMethod,
+  LR_PARAM,
+  layerSize,
+  normOfLayer,
+  SCHEDULE_PARAM,
+  scheduled,
+  trustRatio,
+} from '../../training/index.ts';
 import { biasOf, checkMoments, createMoments, MOMENT_PARAMS, type Moments, normalized } from './adam/moments.ts';
 
 export const lamb = defineOptimizer({

@@ -10,10 +10,10 @@ import {
   layerSize,
   MOMENTUM_PARAM,
   normOfLayer,
+  SCHEDULE_PARAM,
   scheduled,
   trustRatio,
 } from '../../training/index.ts';
-import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { unusedMomentum } from './shared/unused-momentum.ts';
 
 export const lars = defineOptimizer({

@@ -11,10 +11,10 @@ import {
   gradientMethod,
   LR_PARAM,
   MOMENTUM_PARAM,
+  SCHEDULE_PARAM,
   STEP_BOUND_METRIC,
   scheduled,
 } from '../../training/index.ts';
-import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { checkMomentumLimit, type MomentumRule, momentumLimit } from './shared/step-limits.ts';
 
 export const nesterov = defineOptimizer({

@@ -3,8 +3,7 @@
  * matters.
  */
 import { defineOptimizer } from '../../api/method.ts';
-import { LR_PARAM, scheduled, startGradientMethod } from '../../training/index.ts';
-import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
+import { LR_PARAM, SCHEDULE_PARAM, scheduled, startGradientMethod } from '../../training/index.ts';
 
 export const normDependent = defineOptimizer({
   name: 'normDependent',

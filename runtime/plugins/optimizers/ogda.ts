@@ -3,8 +3,7 @@
  * dynamics.
  */
 import { defineOptimizer } from '../../api/method.ts';
-import { gradientMethod, LR_PARAM, STEP_BOUND_METRIC, scheduled } from '../../training/index.ts';
-import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
+import { gradientMethod, LR_PARAM, SCHEDULE_PARAM, STEP_BOUND_METRIC, scheduled } from '../../training/index.ts';
 import { optimisticBound, optimisticFactor } from './ogda/optimistic-factor.ts';
 import { CONTRACTION_METRIC, checkGameStep, contraction, gameStepBound } from './shared/game-steps.ts';
 

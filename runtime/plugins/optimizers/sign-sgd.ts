@@ -1,7 +1,6 @@
 /** Steps in the direction of the signs of the gradient. */
 import { defineOptimizer } from '../../api/method.ts';
-import { gradientMethod, LR_PARAM, scheduled } from '../../training/index.ts';
-import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
+import { gradientMethod, LR_PARAM, SCHEDULE_PARAM, scheduled } from '../../training/index.ts';
 
 export const signSgd = defineOptimizer({
   name: 'signSgd',

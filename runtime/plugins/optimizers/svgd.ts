@@ -8,9 +8,8 @@ import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer, type Setting } from '../../api/method.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
 import { unusedIf } from '../../api/usage.ts';
-import { LR_PARAM, rowViews, scheduled } from '../../training/index.ts';
+import { LR_PARAM, rowViews, SCHEDULE_PARAM, scheduled } from '../../training/index.ts';
 import { formatSymmetry } from '../groups/words/format-symmetry.ts';
-import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { createDirections } from './svgd/directions.ts';
 import { isSubgroupOfAny } from './svgd/symmetries.ts';
 

@@ -14,6 +14,15 @@ export const LR_PARAM = {
   suggestions: ['0.1', '0.01', '0.001'],
 } as const satisfies Params[string];
 
+export const SCHEDULE_PARAM = {
+  knownAs: ['LR scheduler', 'lr_scheduler_type (Hugging Face)'],
+  kind: 'kind',
+  of: 'schedule',
+  doc: 'Learning-rate schedule, which changes the step size during the run.',
+  default: 'constantRate',
+  suggestions: ['constantRate', 'cosine(steps: 1000)', 'polynomial(steps: 1000)', 'stepDecay(every: 100)'],
+} as const satisfies Params[string];
+
 export const MOMENTUM_PARAM = {
   kind: 'fraction',
   tuning: 'decay',

@@ -3,8 +3,7 @@ import type { BoundKind } from '../../../api/descriptor.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type { Surroundings } from '../../../api/method.ts';
 import type { ProblemFacts } from '../../../api/problem.ts';
-import { checkRuleOn, fastestMode, type LocalRule, type Period } from '../../../training/index.ts';
-import { SCHEDULE_PARAM } from '../../schedules/schedule-param.ts';
+import { checkRuleOn, fastestMode, type LocalRule, type Period, SCHEDULE_PARAM } from '../../../training/index.ts';
 import { sgd } from '../sgd.ts';
 
 export function checkOuterStep(

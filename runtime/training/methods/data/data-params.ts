@@ -163,14 +163,23 @@ export function checkData(
   if (good) return [];
   const text = wants === 'real labels' && descriptor.textLabels?.(values);
   if (text) {
-    const { column } = text;
+    const { column, cell } = text;
+    const example = cell === undefined ? '' : `, such as \`${cell}\``;
     const [instead] = text.instead;
     const choices = text.instead.slice(0, 4).map((one) => `\`${one.name}: ${one.text}\``);
-    const message = `\`${problem}\` needs real labels, found text in the column \`${column}\` of \`${label}\``;
+    const message = `\`${problem}\` needs real labels, found text in the column \`${column}\` of \`${label}\`${example}`;
     const hint = instead
       ? `select a column with numbers, as in ${choices.join(' or ')}`
       : 'choose a problem that classifies';
-    return [{ code: 'problem/data', message, hint, param: 'data', ...(instead && { addArgument: instead }) }];
+    return [
+      {
+        code: 'problem/data',
+        message,
+        hint: /\d/.test(cell ?? '') ? `write plain numbers in the table, or ${hint}` : hint,
+        param: 'data',
+        ...(instead && { addArgument: instead }),
+      },
+    ];
   }
   const canBeReal = wants === 'real labels' && descriptor.params.labels?.choices?.real !== undefined;
   const found = nClasses === null ? 'real labels' : `${nClasses} ${nClasses === 1 ? 'class' : 'classes'}`;
