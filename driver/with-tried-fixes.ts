@@ -1,6 +1,6 @@
 /** Leaves only the quick fixes that work, for `check` and the library. */
 import { withBlockedFixes } from '../language/fixes/apply-safe-fixes.ts';
-import { rangeOf, workingFixes } from '../language/fixes/working-fixes.ts';
+import { insertionEdits, rangeOf, workingFixes } from '../language/fixes/working-fixes.ts';
 import type { Environment } from './environment.ts';
 import { addressOf, type LoadedFile, type LoadedIssue } from './load-file.ts';
 import { modelsOf } from './with-torch.ts';
@@ -23,7 +23,7 @@ export async function withTriedFixes(loaded: LoadedFile, environment: Environmen
     const edited = fixes.map((fix) => ({
       ...fix,
       fix,
-      edits: [{ range, newText: fix.replacement }],
+      edits: [{ range, newText: fix.replacement }, ...insertionEdits(fix)],
     }));
     const working =
       fixes.length > 0 && nLeft-- > 0

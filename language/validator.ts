@@ -31,6 +31,7 @@ import { pageUri } from './editor/navigation/reference-pages.ts';
 import { withAmbiguousFixes } from './fixes/ambiguous-statements.ts';
 import { isExperiment, type Model } from './generated/ast.ts';
 import type { LogFault, MaybeEditor } from './guarded-lock.ts';
+import { createImportTest } from './imported-names.ts';
 import { isDeleted } from './incremental/workspace.ts';
 import { withPendingAsInformation } from './pending-plugins.ts';
 import { objectSlots } from './queries/per-object.ts';
@@ -45,6 +46,7 @@ import { ownFault } from './semantics/own-fault.ts';
 import { spanOfSpot } from './semantics/span.ts';
 import { withDeadCode } from './semantics/steps/dead-code.ts';
 import { withDeclaredArguments } from './semantics/usage/declared-arguments.ts';
+import { UNUSED_CODE, unusedDeclarations } from './semantics/usage/unused-declarations.ts';
 import { suppressWarnings, UNNECESSARY } from './suppression/suppress-warnings.ts';
 import { divisionComments } from './syntax/division-comments.ts';
 import { type Section, sectionsOf } from './syntax/sections.ts';
@@ -154,6 +156,7 @@ function firstErrorsOf(sections: readonly Section[], errors: readonly MarkedIssu
 /** Drops the errors of Langium's linker, because elaboration reports unresolved names in more detail. */
 export class SynclineDocumentValidator extends DefaultDocumentValidator {
   private readonly parser: LangiumCoreServices['parser'];
+  private readonly workspace: LangiumCoreServices['shared']['workspace'];
   private readonly background: () => BackgroundChecks;
   private readonly client: AskClient;
   private readonly catalogs: Catalogs;
@@ -168,6 +171,7 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
   ) {
     super(services);
     this.parser = services.parser;
+    this.workspace = services.shared.workspace;
     this.isInEditor = (services.shared as MaybeEditor).lsp?.Connection !== undefined;
     this.background = background;
     this.client = client;
@@ -189,14 +193,31 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
     );
     const isUnreported = ({ range: { start } }: Diagnostic): boolean =>
       !found.some(({ range }) => range.start.line === start.line && range.start.character === start.character);
-    const said = suppressWarnings([...found, ...lexical.filter(isUnreported)], document.textDocument, {
+    // An error can hide a use.
+    const unused = found.some(({ severity }) => severity === SEVERITIES.error) ? [] : this.unusedIn(document);
+    const left = suppressWarnings([...found, ...lexical.filter(isUnreported), ...unused], document.textDocument, {
       codes: DIAGNOSTIC_CODES,
       isComplete: () => !lacksModels(document) && !catalog.pending?.() && this.background().knowsAll(document),
       diagnosticOf: (issue, start, end) => this.diagnosticOf(issue, rangeOfOffsets(document, start, end)),
     });
-    if (!this.client().showsVirtualDocuments) return [...said];
+    // After the suppression, because a command that reads this file alone still needs its `// allow`.
+    const isImported = unused.length > 0 ? createImportTest(document, this.workspace) : () => false;
+    const said = left.filter(
+      ({ code, range }) => code !== UNUSED_CODE || !isImported(document.textDocument.getText(range)),
+    );
+    if (!this.client().showsVirtualDocuments) return said;
     const addressOf = (name: string): string => pageUri({ category: 'diagnostic', name }, document);
     return said.map((diagnostic) => ({ ...diagnostic, ...explained(diagnostic, addressOf) }));
+  }
+
+  private unusedIn(document: LangiumDocument): readonly Diagnostic[] {
+    return unusedDeclarations(elaborated(document, this.catalogs(document))).flatMap(({ declaration, issue }) => {
+      const isWarning = issue.severity === 'warning';
+      if (!isWarning && !this.client().fadesText) return [];
+      const { start, end } = spanOfSpot({ node: declaration, property: 'name' });
+      const diagnostic = this.diagnosticOf(issue, rangeOfOffsets(document, start, end));
+      return { ...diagnostic, tags: [UNNECESSARY], ...(!isWarning && { severity: SEVERITIES.hint }) };
+    });
   }
 
   /** Elaboration checks the whole model, so no checks are registered for single nodes. */
@@ -293,7 +314,8 @@ function explained({ code }: Diagnostic, addressOf: (code: string) => string): P
   return { codeDescription: { href: addressOf(String(code)) } };
 }
 
-const SEVERITIES = { error: 1, warning: 2, info: 3 } as const;
+/** A hint only greys out its text, and is no issue of the file. */
+export const SEVERITIES = { error: 1, warning: 2, info: 3, hint: 4 } as const;
 
 const rangeOfOffsets = ({ textDocument }: LangiumDocument, start: number, end: number): Range => ({
   start: textDocument.positionAt(start),

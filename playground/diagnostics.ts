@@ -9,6 +9,13 @@ const SEVERITIES = ['error', 'error', 'warning', 'info', 'hint'] as const;
 /** Most quick fixes per diagnostic. */
 const MOST_FIXES = 3;
 
+const UNNECESSARY: lsp.DiagnosticTag = 1;
+
+/** Asks the server for the diagnostics that only grey out their text. */
+export const FADED_TEXT = {
+  clientCapabilities: { textDocument: { publishDiagnostics: { tagSupport: { valueSet: [UNNECESSARY] } } } },
+};
+
 /** Handler for `textDocument/publishDiagnostics`. */
 export function showDiagnostics(client: LSPClient, params: lsp.PublishDiagnosticsParams): boolean {
   void show(client, params);
@@ -25,12 +32,13 @@ async function show(client: LSPClient, { uri, diagnostics }: lsp.PublishDiagnost
   if (plugin.syncedDoc !== syncedDoc || LSPPlugin.get(view) !== plugin) return;
   const offset = (position: lsp.Position) =>
     plugin.unsyncedChanges.mapPos(plugin.fromPosition(position, plugin.syncedDoc));
-  const found = diagnostics.map(({ range, severity = 1, message }, i): Diagnostic => {
+  const found = diagnostics.map(({ range, severity = 1, message, tags }, i): Diagnostic => {
     const own = fixes.filter((fix) => sameRange(fix.diagnostics?.[0], diagnostics[i]));
     return {
       from: offset(range.start),
       to: offset(range.end),
       severity: SEVERITIES[severity],
+      markClass: tags?.includes(UNNECESSARY) ? 'cm-faded' : undefined,
       message: typeof message === 'string' ? message : message.value,
       actions: own.slice(0, MOST_FIXES).map((fix) => actionOf(fix, uri, view.state.doc)),
     };

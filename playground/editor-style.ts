@@ -38,6 +38,8 @@ export const editorStyle = EditorView.theme({
   '.cm-collapsedLines': { color: 'var(--vscode-descriptionForeground)', background: 'var(--line)' },
   // Many fonts lack the default character.
   '.cm-collapsedLines:before, .cm-collapsedLines:after': { content: 'none' },
+  '.cm-faded': { opacity: '0.67' },
+  '.cm-lintRange-hint': { backgroundImage: 'none' },
   '.cm-diagnostic': { padding: '4px 10px' },
   '.cm-diagnosticAction': {
     color: 'var(--vscode-button-foreground)',

@@ -4,7 +4,7 @@ import DOMPurify from 'dompurify';
 import { type Entry, FILE_REQUEST, FOLDER_REQUEST } from '../browser/file-requests.ts';
 import type { Task } from '../browser/tasks.ts';
 import type { PlannedFile, StoppedExperiment } from '../runtime/api/plan.ts';
-import { showDiagnostics } from './diagnostics.ts';
+import { FADED_TEXT, showDiagnostics } from './diagnostics.ts';
 import { synclineLanguage } from './highlight.ts';
 import { JOBS, startWorker } from './workers.ts';
 
@@ -35,7 +35,7 @@ export function startLanguage(files: readonly string[]): LSPClient {
     sanitizeHTML: (html) => DOMPurify.sanitize(html),
     highlightLanguage: () => synclineLanguage,
     notificationHandlers: { 'textDocument/publishDiagnostics': showDiagnostics },
-    extensions: languageServerExtensions(),
+    extensions: [...languageServerExtensions(), FADED_TEXT],
   });
   return client.connect(connect(files));
 }

@@ -36,6 +36,8 @@ export async function exportToLatex(
   const { boxes, notes } = await boxesNamed(name, checked, catalog);
   for (const note of notes) stderr.write(`note: ${note}\n`);
   if (boxes.length === 0) {
+    if (checked.experiments.some(({ plan }) => plan.name === name))
+      throw new UsageError(`the experiment \`${name}\` runs no method with a text, so it has no algorithm box`);
     const names = printableBodies(checked).map((one) => `\`${one.name}\``);
     const found = names.length > 0 ? `\`${name}\` has no body; there are ${names.join(', ')}` : 'the file has no body';
     throw new UsageError(`${found}; to print a built-in method, name an experiment that runs it`);

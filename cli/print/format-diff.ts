@@ -12,8 +12,8 @@ export function formatDiff({ file, bytes, text }: SourceFile, changed: string, c
   if (changed === text) return '';
   const mark = Buffer.from(BYTE_ORDER_MARK).equals(bytes.subarray(0, 3)) ? BYTE_ORDER_MARK : '';
   const name = withSlashes(file);
-  // `patch` reads a name with blanks only if a tab follows it.
-  const header = name.includes(' ') ? '' : undefined;
+  // `patch` reads a name with blanks only if a tab follows it, which the library omits before an empty header.
+  const header = name.includes(' ') ? ' ' : undefined;
   const options = { context: 3, headerOptions: FILE_HEADERS_ONLY };
   const patch = createTwoFilesPatch(name, name, mark + text, mark + changed, header, header, options);
   if (!colors) return patch;

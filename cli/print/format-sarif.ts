@@ -40,11 +40,15 @@ function resultOf(file: string, { code, severity, message, hint, place, fixes = 
   };
 }
 
-function fixOf(file: string, place: Place, { title, replacement }: Fix) {
+function fixOf(file: string, place: Place, { title, replacement, insertion }: Fix) {
   const change = { deletedRegion: regionOf(place), insertedContent: { text: replacement } };
+  const insertions = (insertion ? [insertion] : []).map(({ line, column, text }) => ({
+    deletedRegion: { startLine: line, startColumn: column, endLine: line, endColumn: column },
+    insertedContent: { text },
+  }));
   return {
     description: messageOf(title),
-    artifactChanges: [{ artifactLocation: locationOf(file), replacements: [change] }],
+    artifactChanges: [{ artifactLocation: locationOf(file), replacements: [change, ...insertions] }],
   };
 }
 

@@ -1,5 +1,6 @@
 /** Optional features of the connected editor. */
 import type { LangiumSharedServices } from 'langium/lsp';
+import { UNNECESSARY } from '../suppression/suppress-warnings.ts';
 
 export interface ClientAbilities {
   /** Shows documents that the server provides: reference pages. */
@@ -10,6 +11,8 @@ export interface ClientAbilities {
   readonly drawsIcons: boolean;
   /** Asks for the documentation of a completion item when it shows it. */
   readonly resolvesDocumentation: boolean;
+  /** Greys out the text of diagnostics that are tagged as unnecessary. */
+  readonly fadesText: boolean;
 }
 
 const NONE: ClientAbilities = {
@@ -17,6 +20,7 @@ const NONE: ClientAbilities = {
   commands: undefined,
   drawsIcons: true,
   resolvesDocumentation: false,
+  fadesText: false,
 };
 
 /** The answer is complete after the `initialize` request. */
@@ -37,6 +41,7 @@ export function clientAbilities({ lsp }: LangiumSharedServices): AskClient {
       commands: Array.isArray(commands) ? commands.map(String) : undefined,
       drawsIcons: icons !== false,
       resolvesDocumentation: resolved?.properties.includes('documentation') ?? false,
+      fadesText: capabilities.textDocument?.publishDiagnostics?.tagSupport?.valueSet.includes(UNNECESSARY) ?? false,
     };
   });
   return () => known;

@@ -8,8 +8,9 @@ import { GIVEN_NAMES } from '../../runtime/bodies/methods/given-names.ts';
 import type { Span } from '../semantics/span.ts';
 import { declarationSpan } from '../syntax/first-words.ts';
 import { LEXEME } from '../syntax/lexemes.ts';
-import { beginsWithOperand, type LooseStatement, looseStatements } from '../syntax/loose-statements.ts';
+import { type LooseStatement, looseStatements } from '../syntax/loose-statements.ts';
 import { hidesCode, isInNetworkCode } from '../syntax/python-habits.ts';
+import { readDivisor } from '../syntax/read-divisor.ts';
 import type { DiagnosticData } from '../validator.ts';
 
 export interface AmbiguousStatement extends Span {
@@ -97,11 +98,11 @@ function caveatOf(statement: LooseStatement, text: string): string | undefined {
 const mayFollowRemainder = (word = ''): boolean =>
   /^[-+(\w]/.test(word) && !/^(?:and|or|if|then|else|for|in|by|every|within|where|significantly|log)$/.test(word);
 
-/** A comment that begins with an unknown word, such as `// decay`, is no divisor. */
+/** Text of Python declares nothing, so any word of its code may be a number. `// decay` is no divisor without such a word. */
 function mayBeDivisor(comment: string, text: string): boolean {
-  if (!beginsWithOperand(comment)) return false;
-  const name = /^\s*([A-Za-z_]\w*)\b(?![(.])/.exec(comment)?.[1];
-  if (name === undefined || name === 'n' || name.includes('_')) return true;
-  const isGiven = Object.values(GIVEN_NAMES).some((names) => names.some((given) => given.name === name));
-  return isGiven || new RegExp(`\\b${name}\\b`).test(text.replace(LEXEME, ''));
+  const isGiven = (name: string): boolean =>
+    name === 'n' || Object.values(GIVEN_NAMES).some((names) => names.some((given) => given.name === name));
+  const isInScope = (name: string): boolean =>
+    isGiven(name) || name.includes('_') || new RegExp(`\\b${name}\\b`).test(text.replace(LEXEME, ''));
+  return Boolean(readDivisor(comment, (name, isCalled) => (isCalled || isInScope(name) ? Number.NaN : undefined)));
 }

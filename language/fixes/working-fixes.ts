@@ -87,6 +87,13 @@ export async function workingFixes<F extends TriedFix>(
 const isSureTypoOf = (name: string, candidate: string): boolean =>
   candidate.length > 1 && 2 * name.length >= candidate.length && isTypoOf(name, candidate);
 
+/** The edits of a fix outside of the marked text. */
+export function insertionEdits({ insertion }: Pick<Fix, 'insertion'>): TextEdit[] {
+  if (!insertion) return [];
+  const start = { line: insertion.line - 1, character: insertion.column - 1 };
+  return [{ range: { start, end: start }, newText: insertion.text }];
+}
+
 export const documentOf = (text: string): TextDocument => TextDocument.create('', 'syncline', 0, text);
 
 export const rangeOf = ({ startLine, startCharacter, endLine, endCharacter }: Place): Range => ({

@@ -95,7 +95,7 @@ export async function experimentBoxes(
         : [];
     if (unprinted.length > 0) notes.add(`no box shows: ${unprinted.join('; ')}`);
     for (const { in: what, settings, arguments: args, doc } of writtenDifferencesOf(descriptor)) {
-      if (what === 'weights' && !settings && !args)
+      if (source && what === 'weights' && !settings && !args)
         notes.add(`the box of \`${kind.kind}\` is printed from its text: ${doc}`);
     }
     if (source) {

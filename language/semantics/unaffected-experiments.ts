@@ -63,7 +63,7 @@ function namesOf(node: AstNode): readonly string[] {
 }
 
 /** Without its own axes, columns and parameters. */
-const namesReadBy = perDeclaration('names that are read', (declaration: AstNode): ReadonlySet<string> => {
+export const namesReadBy = perDeclaration('names that are read', (declaration: AstNode): ReadonlySet<string> => {
   const isOwn = ({ target }: ast.NameReference): boolean =>
     target?.ref !== undefined && !ast.isModel(target.ref.$container);
   const names = AstUtils.streamAst(declaration).filter(ast.isNameReference);

@@ -1,9 +1,11 @@
 /** Recognizers of expressions and statements of Python that have another form here. */
 
+import { GIVEN_NAMES } from '../../runtime/bodies/methods/given-names.ts';
 import { freeName } from '../editor/actions/free-name.ts';
 import { code, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
 import { itemsAt } from './brackets.ts';
 import { declarationSpan } from './first-words.ts';
+import { LEXEME } from './lexemes.ts';
 import { beginsWithOperand } from './loose-statements.ts';
 import type { SyntaxIssue, SyntaxSpot } from './syntax-spot.ts';
 import { lineAround, lineBefore } from './token.ts';
@@ -100,12 +102,26 @@ export function unpacking({ found, text }: SyntaxSpot): SyntaxIssue | undefined 
   const values = itemsAt(`(${value})`, 0)?.items.map((item) => item.trim()) ?? [];
   const start = span[0] + match.index;
   const marked = [start, start + written.length] as const;
-  if (declares) {
+  // `a, b = 0` could mean both, and a comment or a chain of assignments is not part of the value.
+  const isTuple = values.length === names.length || (values.length === 1 && !/^-?\d/.test(value));
+  const isPlain = isTuple && !/#|[^=!<>]=(?!=)|[-+*/,]$/.test(value);
+  const [from, to] = declarationSpan(text, start);
+  const earlier = `${text.slice(from, start)} ${value}`.replace(LEXEME, '');
+  const known = names.filter((name) => isKnownName(name, earlier, text));
+  if (declares || known.length === 0) {
     if (/^let\s*\(/.test(written)) return undefined;
+    // In a method, a name that is assigned again may be meant as a `state`.
+    const assignment = new RegExp(`\\b(?:${names.join('|')})\\b[\\w, ]*[-+*/]?=(?!=)`);
+    const mayBeState = !declares && !isInNetworkCode(text, start) && assignment.test(text.slice(marked[1], to));
     const meant = `let (${names.join(', ')}) = ${values.length > 1 ? `(${value})` : value}`;
-    const fixes = [replaceLikelyBy(meant)];
+    const fixes = [replaceLikelyBy(meant, isPlain && !mayBeState)];
     return {
-      ...simpleError('syntax', 'unpacking a tuple needs parentheses', `write ${code(meant)}`, fixes),
+      ...simpleError(
+        'syntax',
+        `unpacking a tuple needs ${declares ? '' : '`let` and '}parentheses`,
+        `write ${code(meant)}`,
+        fixes,
+      ),
       span: marked,
     };
   }
@@ -121,7 +137,7 @@ export function unpacking({ found, text }: SyntaxSpot): SyntaxIssue | undefined 
   const fix = {
     title: 'Assign each name separately',
     replacement: lines.join(`\n${/^\s*/.exec(lineBefore(text, found))}`),
-    isLikely: true,
+    ...(isPlain && isParallel && known.length === names.length ? { isCertain: true } : { isLikely: true }),
   };
   const message = 'an assignment cannot unpack a tuple';
   return {
@@ -129,6 +145,17 @@ export function unpacking({ found, text }: SyntaxSpot): SyntaxIssue | undefined 
     span: marked,
   };
 }
+
+/** `earlier` is the code of the declaration up to the assignment. */
+function isKnownName(name: string, earlier: string, text: string): boolean {
+  if (name === '_') return false;
+  const category = /\w+/.exec(earlier)?.[0];
+  const given = Object.entries(GIVEN_NAMES).find(([one]) => one === category)?.[1] ?? [];
+  const declaration = new RegExp(`(?:^let|\\bstate)\\s+${name}\\b`, 'm');
+  return given.some((one) => one.name === name) || new RegExp(`\\b${name}\\b`).test(earlier) || declaration.test(text);
+}
+
+const OVER_NUMBERS = /^ +in +(?:range\(|\[ *-?\d|(?:[^{()[\]\n]|\([^()]*\))*\.\.)/;
 
 /** `for a, b in edges()` */
 export function unpackingFor({ found, previous, wanted, text }: SyntaxSpot): SyntaxIssue | undefined {
@@ -139,7 +166,7 @@ export function unpackingFor({ found, previous, wanted, text }: SyntaxSpot): Syn
   const meant = `(${names})`;
   const issue = simpleError('syntax', 'unpacking a tuple needs parentheses', `write ${code(meant)}`, [
     // In `for i, j in 0 ..< n`, each name may be meant to run through the range.
-    replaceLikelyBy(meant, /^ +in +(?:zip|enumerate|edges|links)\(/.test(text.slice(start + names.length))),
+    replaceLikelyBy(meant, !OVER_NUMBERS.test(text.slice(start + names.length))),
   ]);
   return { ...issue, span: [start, start + names.length] };
 }

@@ -2,9 +2,9 @@
  * Reports each call of `torch.optim` as one error, whose fix translates the whole call. Fixes of its parts would keep
  * the positions of its arguments and lose its defaults.
  */
-import type { LangiumDocument } from 'langium';
+import type { LangiumDocument, TextDocument } from 'langium';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
-import type { Issue } from '../../runtime/api/issue.ts';
+import type { Fix, Issue } from '../../runtime/api/issue.ts';
 import { code, replaceLikelyBy, simpleError } from '../semantics/issues.ts';
 import { declarationsNamed } from '../semantics/names/declaration-index.ts';
 import type { Span } from '../semantics/span.ts';
@@ -13,7 +13,7 @@ import type { MarkedIssue } from '../syntax/syntax-errors.ts';
 import { OPTIMIZERS } from './optimizers.ts';
 import { type ScannedArgument, type ScannedCall, scanCalls } from './scan-calls.ts';
 import { SCHEDULERS } from './schedulers.ts';
-import type { Refusal } from './torch-class.ts';
+import { numberOf, type Refusal } from './torch-class.ts';
 import { type Translation, translateCall } from './translate-call.ts';
 
 const CLASSES = { ...OPTIMIZERS, ...SCHEDULERS };
@@ -26,6 +26,7 @@ const NEW_NAME = 'opt';
 
 interface Source {
   readonly text: string;
+  readonly document: TextDocument;
   readonly calls: readonly ScannedCall[];
   readonly catalog: Catalog;
   readonly isDeclared: (name: string) => boolean;
@@ -39,7 +40,7 @@ export function pastedCalls(document: LangiumDocument, errors: readonly Span[], 
   const names = declaredNames(bare);
   const isDeclared = (name: string): boolean =>
     names.has(name) || declarationsNamed(document.parseResult.value, name).length > 0;
-  const source = { text, calls: scanCalls(text), catalog, isDeclared };
+  const source = { text, document: document.textDocument, calls: scanCalls(text), catalog, isDeclared };
   const found: MarkedIssue[] = [];
   for (const call of source.calls) {
     const { callee, start, end } = call;
@@ -90,17 +91,33 @@ function issueOf(name: string, call: ScannedCall, prefix: string, source: Source
   const caveats = [...notes, ...translation.caveats];
   const line = `${prefix}${translation.kind}(${translation.args.map(printArgument).join(', ')})`;
   const hasComments = call.args.some(({ comments }) => comments.length > 0);
+  // A schedule that trains differently stays unused, so that a warning remains.
+  const insertion = isScheduler && !translation.differs ? attachment(call, source) : undefined;
   const fix = {
     ...replaceLikelyBy(
       hasComments ? prefix + printWithComments(translation, call, source.text) : line,
       caveats.length === 0,
     ),
     copiesArguments: true,
-    title: `Replace by ${code(line)}${isScheduler ? `, which ${COUNTS_STEPS}` : ''}`,
+    title: `Replace by ${code(line)}${isScheduler ? `, which ${COUNTS_STEPS}` : ''}${insertion ? ', and attach it to its optimizer' : ''}`,
+    ...(insertion && { insertion }),
   };
   const message = `${code(name)} is ${isScheduler ? 'a scheduler' : 'an optimizer'} of PyTorch`;
   return simpleError('name/unknown', message, [`write ${code(line)}`, ...caveats].join('; '), [fix]);
 }
+
+/** The argument `schedule` for the optimizer that a declared scheduler names, unless that has a schedule. */
+function attachment(scheduler: ScannedCall, source: Source): Fix['insertion'] {
+  const name = /^\s*(?:(?:schedule|let)\s+)?(\w+)\s*=\s*$/.exec(lineBefore(source.text, scheduler.start))?.[1];
+  const [optimizer, ...others] = callsDeclaredAs(optimizerOf(scheduler, source)?.value, source);
+  if (name === undefined || !optimizer || others.length > 0) return undefined;
+  const takesSchedule = classOf(optimizer) ?? source.catalog.find('optimizer', optimizer.callee)?.params.schedule;
+  if (!takesSchedule || optimizer.args.some((argument) => argument.name === 'schedule')) return undefined;
+  const { line, character } = source.document.positionAt(optimizer.endOfArguments);
+  return { line: line + 1, column: character + 1, text: `${optimizer.args.length > 0 ? ', ' : ''}schedule: ${name}` };
+}
+
+const LENGTH = /\b(?:for|within) +([\d_]+) +steps\b/g;
 
 function translate(name: string, call: ScannedCall, source: Source): Translation | Refusal {
   const torchClass = CLASSES[name];
@@ -113,6 +130,7 @@ function translate(name: string, call: ScannedCall, source: Source): Translation
   const translation = translateCall(torchClass, args, {
     paramsOf: (kind) => source.catalog.find(isScheduler ? 'schedule' : 'optimizer', kind)?.params ?? {},
     lr: isScheduler ? learningRateFor(call, source) : undefined,
+    nSteps: [...source.text.matchAll(LENGTH)].reduce((most, [, steps]) => Math.max(most, numberOf(steps)), 0),
   });
   if ('refusal' in translation)
     return { refusal: `${translation.refusal}; the closest kind is ${code(torchClass.kind)}` };

@@ -15,6 +15,8 @@ export interface ScannedCall {
   readonly callee: string;
   readonly start: number;
   readonly end: number;
+  /** The end of the last argument, before a trailing comma or comment. */
+  readonly endOfArguments: number;
   readonly args: readonly ScannedArgument[];
 }
 
@@ -58,7 +60,9 @@ export function scanCalls(text: string): ScannedCall[] {
     if (CLOSING_BRACKETS.get(tokens[first].text) !== token.text) open.length = 0;
     else if (token.text === ')' && /^[a-z_]/i.test(callee?.text ?? '') && index - first <= MAX_TOKENS) {
       const args = splitAtCommas(tokens.slice(first + 1, index)).map(argumentOf);
-      calls.push({ callee: callee.text, start: callee.start, end: token.start + 1, args });
+      const last = tokens.slice(first, index).findLast(({ text, isComment }) => text !== ',' && !isComment) ?? token;
+      const endOfArguments = last.start + last.text.length;
+      calls.push({ callee: callee.text, start: callee.start, end: token.start + 1, endOfArguments, args });
     }
   }
   return calls.sort((a, b) => a.start - b.start);

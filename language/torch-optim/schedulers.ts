@@ -60,12 +60,13 @@ export const SCHEDULERS: Readonly<Record<string, TorchClass | Refusal>> = {
   CosineAnnealingLR: {
     kind: 'cosine',
     positional: [{ name: 'T_max', to: 'steps' }, { name: 'eta_min', default: '0' }, LAST_EPOCH],
-    convert({ eta_min: minimum }, { lr }) {
+    convert({ T_max: length, eta_min: minimum }, { lr, nSteps = 0 }) {
       const caveats = ['the rate does not rise again after `T_max`'];
-      if (numberOf(minimum) === 0) return { caveats };
+      const differs = nSteps > numberOf(length) + 1;
+      if (numberOf(minimum) === 0) return { caveats, differs };
       const relative = '`eta_min` is absolute, but `end` of `cosine` is relative to `lr`';
       if (lr === undefined) return { refusal: `${relative}, so divide it by the learning rate` };
-      return { args: { end: `${operand(minimum)} / ${operand(lr)}` }, caveats: [relative, ...caveats] };
+      return { args: { end: `${operand(minimum)} / ${operand(lr)}` }, caveats: [relative, ...caveats], differs };
     },
   },
   OneCycleLR: {
@@ -97,7 +98,7 @@ export const SCHEDULERS: Readonly<Record<string, TorchClass | Refusal>> = {
         caveats.push(`its peak is the optimizer's \`lr\`, which must be \`${peak}\``);
       if (values.cycle_momentum !== 'false')
         caveats.push('PyTorch also cycles the momentum, which stays constant here');
-      return { args, caveats };
+      return { args, caveats, differs: caveats.length > 0 };
     },
   },
   ChainedScheduler: NOT_BUILT_IN,

@@ -25,6 +25,8 @@ export interface ConversionContext {
   readonly items: Readonly<Record<string, readonly string[] | undefined>>;
   /** For a scheduler: the learning rate of its optimizer, if the file shows it. */
   readonly lr?: string;
+  /** The most steps of a training, if the file shows them. */
+  readonly nSteps?: number;
 }
 
 export interface Conversion {
@@ -34,6 +36,8 @@ export interface Conversion {
   readonly args?: Readonly<Record<string, string | undefined>>;
   /** How the result can differ from PyTorch's. */
   readonly caveats?: readonly string[];
+  /** Whether a caveat is known to change the result. */
+  readonly differs?: boolean;
 }
 
 /** Why a call has no translation. */

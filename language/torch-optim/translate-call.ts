@@ -3,26 +3,31 @@ import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
 import { hasName, knownNamesOf } from '../../runtime/api/other-names.ts';
 import { code } from '../semantics/issues.ts';
 import type { ScannedArgument } from './scan-calls.ts';
-import { isSameValue, type Refusal, type TorchClass, type TorchParam } from './torch-class.ts';
+import {
+  type Conversion,
+  type ConversionContext,
+  isSameValue,
+  type Refusal,
+  type TorchClass,
+  type TorchParam,
+} from './torch-class.ts';
 
-export interface Translation {
+export interface Translation extends Pick<Conversion, 'differs'> {
   readonly kind: string;
   readonly args: readonly ScannedArgument[];
   /** How the result can differ from the original. Without any, the translation is exact. */
   readonly caveats: readonly string[];
 }
 
-export interface TranslationContext {
+export interface TranslationContext extends Omit<ConversionContext, 'items'> {
   readonly paramsOf: (kind: string) => AnyDescriptor['params'];
-  /** For a scheduler: the learning rate of its optimizer. */
-  readonly lr?: string;
 }
 
 /** `args` are without the leading `params` or `optimizer`. */
 export function translateCall(
   torchClass: TorchClass,
   args: readonly ScannedArgument[],
-  { paramsOf, lr }: TranslationContext,
+  { paramsOf, lr, nSteps }: TranslationContext,
 ): Translation | Refusal {
   const bound = bindArguments(torchClass, args.map(withOwnLiterals), paramsOf(torchClass.kind));
   if ('refusal' in bound) return bound;
@@ -42,9 +47,9 @@ export function translateCall(
       if (argument) sources.set(name, index === 0 ? argument : { ...argument, comments: [] });
     }
   }
-  const conversion = torchClass.convert?.(values, { items, lr: lr && ownLiterals(lr) }) ?? {};
+  const conversion = torchClass.convert?.(values, { items, nSteps, lr: lr && ownLiterals(lr) }) ?? {};
   if ('refusal' in conversion) return conversion;
-  const { kind = torchClass.kind, caveats = [] } = conversion;
+  const { kind = torchClass.kind, caveats = [], differs } = conversion;
   const params = paramsOf(kind);
   const translated = new Map<string, ScannedArgument>();
   for (const [name, value] of Object.entries({ ...targets, ...conversion.args })) {
@@ -60,6 +65,7 @@ export function translateCall(
     kind,
     args: Object.keys(params).flatMap((name) => translated.get(name) ?? []),
     caveats: [...bound.caveats, ...caveats],
+    differs,
   };
 }
 

@@ -17,6 +17,7 @@ export interface MemoryEditor {
   edit(start: number, end: number, text: string): Promise<void>;
   /** Tells of changes on the disk. */
   filesChanged(changes: readonly FileEvent[]): Promise<void>;
+  notify(method: string, params: object): Promise<void>;
   /** Of the open file. */
   request<T = unknown>(method: string, params?: object): Promise<T>;
   text(): string;
@@ -117,6 +118,7 @@ async function connected(
       });
     },
     filesChanged: (changes) => client.sendNotification('workspace/didChangeWatchedFiles', { changes }),
+    notify: (method, params) => client.sendNotification(method, params),
     async request<T>(method: string, params: object = {}) {
       try {
         const answer = client.sendRequest<T>(method, { textDocument: { uri }, ...params });

@@ -7,7 +7,8 @@ import { SCHEDULERS } from '../../language/torch-optim/schedulers.ts';
 import type { TorchClass, TorchParam } from '../../language/torch-optim/torch-class.ts';
 import { allParams } from '../../language/torch-optim/translate-call.ts';
 import { startTraining } from '../../runtime/training/loop/start-training.ts';
-import { analyze } from '../language/marks.ts';
+import { afterFirstFixes } from '../language/editor/offered-fixes.ts';
+import { afterFixAll } from '../language/fixes/fix-all.ts';
 import { agree, partsOf, specsOf } from '../runtime/bodies/methods/differential/evaluators.ts';
 import { SEED } from '../seeded.ts';
 import { cases } from '../size.ts';
@@ -122,15 +123,11 @@ function caseOf(name: string, args: string): Case {
 
 /** The weights after each step. Those of SGD depend on every rate of its scheduler. */
 async function historyAfterFix({ optimizer, scheduler }: Case): Promise<number[][]> {
-  const declare = (call: string): string => `optimizer o = ${scheduler ? `sgd(${RATE}, schedule: ${call})` : call}`;
-  const { issues } = await analyze(declare(scheduler ?? optimizer));
-  const fix = issues[0].fixes?.[0] ?? assert.fail(JSON.stringify(issues));
-  assert.equal(fix.isCertain === true, !scheduler, issues[0].hint);
-  const [spec] = await specsOf([
-    PROBLEM,
-    declare(fix.replacement),
-    `experiment e { train bowl with o for ${N_STEPS} steps }`,
-  ]);
+  const experiment = `experiment e { train bowl with opt for ${N_STEPS} steps }`;
+  const pasted = [`optimizer = ${optimizer}`, scheduler ? `scheduler = ${scheduler}` : ''].join('\n');
+  const safe = await afterFixAll(pasted);
+  assert.equal(safe.includes('torch.optim'), scheduler !== undefined, safe);
+  const [spec] = await specsOf([PROBLEM, await afterFirstFixes(safe), experiment]);
   const { optimizerRun: run } = startTraining(partsOf(spec), spec.seed, 0);
   run.x.set(START);
   return Array.from({ length: N_STEPS }, (_, step) => {

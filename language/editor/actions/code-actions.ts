@@ -17,6 +17,7 @@ import type { Fix } from '../../../runtime/api/issue.ts';
 import type { Analyze } from '../../analyze.ts';
 import type { Catalogs } from '../../catalogs.ts';
 import type { FixAll, TryFixes } from '../../fixes/editor-trial.ts';
+import { insertionEdits } from '../../fixes/working-fixes.ts';
 import type { DiagnosticData } from '../../validator.ts';
 import { addTestActions } from '../add-test/actions.ts';
 import type { TestWriter } from '../add-test/write-test.ts';
@@ -186,8 +187,8 @@ function carriedFixes(diagnostic: Diagnostic): QuickFix[] {
   });
   return fixesOf(diagnostic).map(({ replacement, ...fix }) => ({
     ...fix,
-    edits: [range, ...(/^(let|state) /.test(replacement) ? [] : otherUses)].map((use) =>
-      TextEdit.replace(use, replacement),
-    ),
+    edits: [range, ...(/^(let|state) /.test(replacement) ? [] : otherUses)]
+      .map((use) => TextEdit.replace(use, replacement))
+      .concat(insertionEdits(fix)),
   }));
 }

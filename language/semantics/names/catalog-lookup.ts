@@ -105,8 +105,12 @@ export function kindHint(word: string, place: Place, isWanted: (kind: AnyDescrip
 }
 
 /** For a word that names a parameter or an option of another kind. */
-export function argumentHint(word: string, place: Place): string | undefined {
-  const near = kindsNear(place);
+export function argumentHint(
+  word: string,
+  place: Place,
+  isWanted: (kind: AnyDescriptor) => boolean = () => true,
+): string | undefined {
+  const near = kindsNear(place).filter(isWanted);
   for (const kind of near) {
     const name = Object.keys(kind.params).find((one) => isKnownAs(one, kind.params[one], word));
     if (!name) continue;

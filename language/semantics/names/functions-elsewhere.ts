@@ -147,10 +147,10 @@ function inPlaceOf({ $container: parent }: ast.Expression, text: string): string
 /** The hint and the fixes for a call, if its arguments are read as in Python. */
 export const adviceForCall = (node: ast.Call): Advice | undefined => adviceFor(node, translateCall(node));
 
-/** For arguments that fit no entry of the name. */
+/** For arguments that fit no entry of the name. With several formulas, the arguments would have to choose. */
 function relatedHint(node: ast.Expression, name: string): string | undefined {
-  const text = spellingsAt(node, name).find(({ form }) => form === 'call')?.text;
-  return text && text !== '$v' ? `write ${code(text.replaceAll('$', ''))}` : undefined;
+  const [text, ...others] = new Set(spellingsAt(node, name).flatMap((one) => (one.form === 'call' ? [one.text] : [])));
+  return text && others.length === 0 && text !== '$v' ? `write ${code(text.replaceAll('$', ''))}` : undefined;
 }
 
 /** The issue for a call such as `len(sides)`, `np.linalg.norm(g)` or `g.norm()`. */
@@ -181,8 +181,7 @@ export function kindOfModule(node: ast.Call, catalog: Catalog): SpottedIssue | u
   const issue = simpleError(
     'name/unknown',
     `there is no kind \`${sourceText(callee)}\``,
-    `write ${orList(meant)}`,
-    // Defaults differ between libraries.
+    `write ${orList(meant)}; the defaults differ between libraries, so state each argument`,
     meant.map((kind) => replaceLikelyBy(kind)),
   );
   return { ...issue, spot: { node: callee } };

@@ -25,6 +25,38 @@ describe('a comment after a value', () => {
       }
     `));
 
+  it('is reported if it is arithmetic on numbers in scope', () =>
+    expectIssues(`
+      let world = 8
+      let tp = 4
+      let pp = 2
+      let a = world // (tp * pp)
+                    ^^ warning comment/division \`world div (tp * pp)\`
+      let b = world // tp // pp
+                    ^^ warning comment/division
+      let c = 64 // tp
+                 ^^ warning comment/division
+      let d = world // max(tp, pp)
+                    ^^ warning comment/division
+    `));
+
+  it('is not reported if it explains the value, or would divide a vector', () =>
+    expectIssues(`
+      let nodes = 4
+      let gpus = 8
+      let a = nodes * gpus // 32
+      let b = 32 // nodes * gpus
+      let c = a // gpus >= 2
+      let d = a // gpus (per node)
+      let e = a // 2 GPUs
+      let f = a // nodes * racks
+      optimizer o(lr: positive) {
+        state m = 0
+        m = 0.9 * m + gradient
+        x -= m * lr // step
+      }
+    `));
+
   it('has a fix with spaces', async () =>
     assert.equal(await afterFirstFixes('let k = 2\nlet a = 8\nlet b = a//k'), 'let k = 2\nlet a = 8\nlet b = a div k'));
 

@@ -55,22 +55,17 @@ export function numberedArguments({ name, value }: ast.Argument, { params }: Any
   return names.map((one, i) => `${one}: ${sourceText(value.items[i])}`).join(', ');
 }
 
-/** A kind with all parameters of `own` that also takes every argument of the call: `momentum` for `sgd`. */
-function widerKind({ args, callee }: ast.Call, own: AnyDescriptor, { kinds }: Catalog): AnyDescriptor | undefined {
+/** `momentum` for `sgd`, which are one class in other libraries, if it takes every argument of the call. */
+function widerKind({ args, callee }: ast.Call, own: AnyDescriptor, catalog: Catalog): AnyDescriptor | undefined {
   const has = (kind: AnyDescriptor, argument: ast.Argument): boolean =>
     argument.name === undefined ||
     WITHOUT_EFFECT.includes(argument.name) ||
     renamedParam(argument.name, kind) !== undefined ||
     numberedArguments(argument, kind) !== undefined;
-  if (own.category !== 'optimizer' || 'declaration' in own || !hasName([own.name], sourceText(callee)))
-    return undefined;
-  return kinds.find(
-    (kind) =>
-      kind.category === own.category &&
-      kind !== own &&
-      Object.keys(own.params).every((name) => Object.hasOwn(kind.params, name)) &&
-      args.every((argument) => has(kind, argument)),
-  );
+  if (own.category !== 'optimizer' || own.name !== SGD_KINDS.plain) return undefined;
+  if ('declaration' in own || !hasName([own.name], sourceText(callee))) return undefined;
+  const wider = catalog.find('optimizer', SGD_KINDS.withMomentum);
+  return wider && args.every((argument) => has(wider, argument)) ? wider : undefined;
 }
 
 const renamedParam = (name: string, kind: AnyDescriptor): string | undefined =>
@@ -85,7 +80,7 @@ function widenedCall(
   const ownNames = Object.keys(own.params);
   const edits: Edit[] = [{ ...spanOfSpot({ node: call.callee }), text: wider.name }];
   const values = new Map<string, string>();
-  let isSafe = sourceText(call.callee) === SGD_KINDS.plain && wider.name === SGD_KINDS.withMomentum;
+  let isSafe = sourceText(call.callee) === SGD_KINDS.plain;
   for (const [index, argument] of call.args.entries()) {
     const { name, value } = argument;
     const param = name === undefined ? ownNames[index] : renamedParam(name, wider);
@@ -95,7 +90,7 @@ function widenedCall(
     if (param) values.set(param, sourceText(value));
     if (name !== undefined && param && !isSafeRename(argument, param, wider)) isSafe = false;
   }
-  if (wider.name === SGD_KINDS.withMomentum && !values.has('momentum')) {
+  if (!values.has('momentum')) {
     const { end } = spanOfSpot({ node: call.args[call.args.length - 1] });
     edits.push({ start: end, end, text: ', momentum: 0' });
     // In PyTorch and Optax, the second argument is the momentum, and `nesterov` needs one.
@@ -172,14 +167,17 @@ export function unknownParameter(
 function otherKindHint(name: string, own: AnyDescriptor, place: Place): string | undefined {
   const isOther = (kind: AnyDescriptor): boolean => kind !== own;
   const isSibling = (kind: AnyDescriptor): boolean => isOther(kind) && kind.category === own.category;
-  const usedKinds = kindsNear(place).filter((kind) => place.used.includes(kind.name));
+  // A wrapper keeps the method under study. Any other optimizer would replace it.
+  const keepsMethod = (kind: AnyDescriptor): boolean =>
+    !isSibling(kind) || own.category !== 'optimizer' || Object.values(kind.params).some(({ of }) => of === 'optimizer');
+  const usedKinds = kindsNear(place).filter((kind) => place.used.includes(kind.name) && keepsMethod(kind));
   return (
     // `ring(bidirectional: true)`
     kindHint(`${name} ${own.name}`, place, isSibling) ??
-    kindHint(name, place, isSibling) ??
+    kindHint(name, place, (kind) => isSibling(kind) && keepsMethod(kind)) ??
     whereElse(name, usedKinds) ??
-    kindHint(name, place, isOther) ??
-    argumentHint(name, place)
+    kindHint(name, place, (kind) => isOther(kind) && keepsMethod(kind)) ??
+    argumentHint(name, place, keepsMethod)
   );
 }
 

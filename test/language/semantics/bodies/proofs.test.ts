@@ -90,7 +90,7 @@ experiment e {
     expectIssues(`
       algorithm shifted {
         step { for r in 0 ..< n { reduce 0 from r to r + 1 } }
-                                  ^^^^^^^^^^^^^^^^^^^^^^^^ algorithm/incorrect expected a rank in 0 .. 3 after \`to\`, found 4, a switch that only forwards
+                                  ^^^^^^^^^^^^^^^^^^^^^^^^ algorithm/incorrect expected a rank in 0 .. 3 after \`to\`, found 4
       }
       experiment e {
         allreduce 1 MiB on switched(4, bandwidth: 1 GB/s) using shifted
