@@ -131,7 +131,7 @@ describe('the scoreboard', () => {
       'vary lr = [0.1, 0.2]',
       'vary mu = [0, 0.5]',
     );
-    assert.deepEqual(report.scoreboard?.summary?.leaders, [
+    assert.deepEqual(defaultTable(report).summary?.leaders, [
       [false, false],
       [false, true],
     ]);
@@ -142,7 +142,7 @@ describe('the scoreboard', () => {
       'run op 1 MB on switched(4, bandwidth: 1 GB/s) using ring',
       'vary op = [allreduce, allgather]',
     );
-    assert.deepEqual(report.scoreboard?.summary?.leaders, [[false], [false]]);
+    assert.deepEqual(defaultTable(report).summary?.leaders, [[false], [false]]);
   });
 });
 
