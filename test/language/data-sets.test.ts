@@ -99,8 +99,11 @@ describe('the data of a training', () => {
         '| kind | 2 indicator features | a\\|b · c |',
         '| price | real label, read as amounts in \\$ | 5.5 · 6 |',
       ];
-      assert(text.includes(rows.join('\n')), text);
+      assert(text.replaceAll('&emsp;', '').includes(rows.join('\n')), text);
       assert(text.includes('`t (min)` is converted from min (times 60)'), text);
+      const rowOf = (prefix: string): string => Array.from({ length: 100 }, (_, i) => `${prefix}${i}`).join();
+      files.readFile = async () => ['c', '1', '2'].map(rowOf).join('\n');
+      assert.match(await hover('problem p = leastSquares(from|Csv("./wide.csv"))'), /c0 \*and 98 more\*.*\n\| c99/);
     } finally {
       files.readFile = readFile;
     }

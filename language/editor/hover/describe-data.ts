@@ -6,6 +6,7 @@ import { type AstNode, AstUtils } from 'langium';
 import type { ColumnReading } from '../../../runtime/api/dataset.ts';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { KindExpr, KindValue } from '../../../runtime/api/expr.ts';
+import { groupBy } from '../../../runtime/base/group-by.ts';
 import { inMarkdown, markdownTable } from '../../../runtime/base/text/markdown-text.ts';
 import { elaborated } from '../../document-analysis.ts';
 import * as ast from '../../generated/ast.ts';
@@ -81,15 +82,14 @@ const MAX_COLUMNS = 12;
 const GAP = '&emsp;';
 const MAX_CHARACTERS = 24;
 
-/** A wide table shows its first columns and the last, which often has the labels. */
+/** In a wide table, the columns that are read alike share a row. */
 function columnTable(columns: readonly ColumnReading[]): string {
-  const rows = columns.map(({ name, reading, firstValues }) => [
-    inMarkdown(name) + GAP,
+  const groups = groupBy(columns, (column) => (columns.length > MAX_COLUMNS ? column.reading : column));
+  const rows = [...groups.values()].map(([{ name, reading, firstValues }, ...others]) => [
+    inMarkdown(name) + (others.length > 0 ? ` *and ${others.length} more*` : '') + GAP,
     inMarkdown(reading) + GAP,
     firstValues.map(valueInCell).join(' · '),
   ]);
-  const nHidden = rows.length - MAX_COLUMNS;
-  if (nHidden > 1) rows.splice(MAX_COLUMNS - 1, nHidden, [`*${nHidden} more*`, '', '']);
   return markdownTable(['column', 'reading', 'first values'], rows);
 }
 
