@@ -185,7 +185,7 @@ export async function checkPoint(host: PanelHost, after: string, column: string)
   if (!(await point.locator('.training-charts .chart').count())) {
     [, value] = / in (\S+ \S+)\. /.exec((await point.locator('.timeline').getAttribute('aria-label')) ?? '') ?? [];
   } else {
-    const trace = point.locator('.chart', { hasText: `${column} over steps` });
+    const trace = point.locator('.chart', { hasText: new RegExp(`^${column} over steps`) });
     await tableOf(trace);
     value = (await trace.locator('tbody td').last().textContent()) ?? '';
   }
