@@ -3,6 +3,7 @@
 import type { AxisRole } from '../../api/comparison.ts';
 import type { Expr } from '../../api/expr.ts';
 import { isOperation } from '../../api/operations.ts';
+import { goalsOf } from '../../api/plan.ts';
 import { countCombinations } from '../charts/chart-groups.ts';
 import { engineAxes } from '../engines/engine-axes.ts';
 import { freeAxes } from '../results/free-axes.ts';
@@ -73,7 +74,10 @@ function isBudget(axis: AxisUse, lines: readonly Line[]): boolean {
 }
 
 /** In order of preference. */
-function proposalsByRole(lines: readonly Line[], { experiment, results }: Study): readonly (readonly AxisUse[])[] {
+function proposalsByRole(
+  lines: readonly Line[],
+  { experiment, planned, results }: Study,
+): readonly (readonly AxisUse[])[] {
   const all = lines.flatMap(({ axes }) => axes);
   const withRoles = (...roles: readonly AxisRole[]): readonly AxisUse[] =>
     lines.flatMap(({ role, axes }) => (roles.includes(role) ? axes : []));
@@ -90,6 +94,8 @@ function proposalsByRole(lines: readonly Line[], { experiment, results }: Study)
     withRoles('setting'),
     withRoles('tuned'),
     speeds.length < all.length ? speeds : [],
+    // The goal of a sweep asks for its best point.
+    goalsOf(planned).length > 0 && !planned.search ? all : [],
   ];
 }
 

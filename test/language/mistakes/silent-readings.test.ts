@@ -15,6 +15,12 @@ describe('the second argument of `sgd`', () => {
                     ^^^^^^^^^^^^^ warning argument/position
       optimizer b = sgd(0.1, 0.01)
       optimizer c = sgd(0.1, weightDecay: 0.9)
+      let weightDecay = 0.5
+      optimizer d = sgd(0.1, weightDecay)
+      experiment decays {
+        train quadratic([1]) with sgd(0.1, wd) for 9 steps
+        vary wd = [0, 0.01, 0.1, 1]
+      }
       experiment e {
         train quadratic([1]) with sgd(0.1, mu) for 9 steps
                                   ^^^^^^^^^^^^ warning argument/position

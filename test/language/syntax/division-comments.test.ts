@@ -49,6 +49,7 @@ describe('a comment after a value', () => {
       let c = a // gpus >= 2
       let d = a // gpus (per node)
       let e = a // 2 GPUs
+      let g = a // 2026-11-03
       let f = a // nodes * racks
       optimizer o(lr: positive) {
         state m = 0

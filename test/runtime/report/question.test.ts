@@ -137,6 +137,16 @@ describe('the scoreboard', () => {
     ]);
   });
 
+  it('marks the best condition if a goal asks for it', async () => {
+    const report = await reportOf(
+      'allreduce 10 MB on ring(4, bandwidth: speed) using ring',
+      'vary (speed, price) = [(10 Gbps, 3), (25 Gbps, 6), (100 Gbps, 40)]',
+      'let bill = time / 1 ms * price',
+      'minimize bill',
+    );
+    assert.deepEqual(defaultTable(report).summary?.leaders, [[false], [true], [false]]);
+  });
+
   it('marks no cell of different tasks', async () => {
     const report = await reportOf(
       'run op 1 MB on switched(4, bandwidth: 1 GB/s) using ring',
