@@ -10,3 +10,6 @@ export const dataNote = (samples: string, role: Note['role'], place?: string): N
   text: `data: ${place ? `with ${place}, ` : ''}${samples}`,
   data: { samples },
 });
+
+/** The code of a diverged run's note on labels that could be standardized. Its `size` is their root mean square. */
+export const LARGE_LABELS = 'training/large-labels';

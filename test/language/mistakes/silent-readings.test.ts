@@ -122,12 +122,12 @@ describe('Fix All on statements of Python', () => {
 
 describe('a mistake in a table', () => {
   const TABLE = 'name,a,y\np,1,10.5\nq,3,12\np,2,11\nq,5,14\nAll,11,47.5\n';
-  const check = createAnalyzer(
-    builtinCatalog,
-    async () => TABLE,
-    async () => Buffer.from(TABLE),
-  );
-  async function fixesAtMark(marked: string): Promise<readonly string[] | undefined> {
+  async function fixesAtMark(marked: string, table = TABLE): Promise<readonly string[] | undefined> {
+    const check = createAnalyzer(
+      builtinCatalog,
+      async () => table,
+      async () => Buffer.from(table),
+    );
     const { text, marks } = readMarks(marked);
     const { issues } = await check(text, 'memory:/a.syncline');
     assert.deepEqual(
@@ -142,6 +142,15 @@ describe('a mistake in a table', () => {
       problem p = leastSquares(fromCsv("./t.csv"))
                                        ^^^^^^^^^ warning dataset/sum-row
     `));
+
+  it('marks the file for a weekday that only test rows have', async () => {
+    const rows = Array.from({ length: 40 }, (_, i) => `${['Mon', 'Tue', 'Wed', 'Thu', 'Fri'][i % 5]},${i % 7}.5`);
+    const marked = `
+      problem p = leastSquares(fromCsv("./t.csv"))
+                                       ^^^^^^^^^ warning dataset/test-only
+    `;
+    await fixesAtMark(marked, ['day,y', ...rows].join('\n'));
+  });
 
   it('marks an unknown column itself, and offers the columns', async () => {
     const fixes = await fixesAtMark(`

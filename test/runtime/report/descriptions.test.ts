@@ -32,7 +32,7 @@ const FOLDED: readonly (readonly [RegExp, ...string[]])[] = [
   [/ordered routing/, 'allreduce 1 MiB on mesh(2, 3, bandwidth: 1 GB/s) using direct'],
   [/torus routing/, 'allreduce 1 MiB on torus(4, 4, bandwidth: 1 GB/s) using direct'],
   [
-    /busiest link.* with .* at seed/,
+    /equally busy.* with .* at seed/,
     'train quadratic([1]) with sgd(lr) across workers(2, gradient: 1 MB) on switched(2, bandwidth: 1 GB/s) using ring for 2 steps',
     'vary lr = [0.1, 0.2]',
     'repeat 2',

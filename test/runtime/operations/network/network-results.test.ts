@@ -102,7 +102,10 @@ describe('charts of networks', () => {
       'chart network()',
       'chart line(x: size, y: time, series: alg, facet: n)',
     );
-    assert.equal(answer?.text, '`direct` is fastest at every n and size, by a factor of 3 to 7 over the next.');
+    assert.equal(
+      answer?.text,
+      '`direct` is fastest at every n and size, ahead of `ring` by factors from 3 at `1 MB, n = 4` to 7 at `9 MB, n = 8`.',
+    );
   });
 
   it('draw each network once, on its grid, with switches at the ends of their rows', async () => {
