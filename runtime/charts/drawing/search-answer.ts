@@ -91,7 +91,7 @@ function answerOfSearch(
   const names = goals.map(({ label }) => (isOfSearch ? `${label} in the search` : label));
   const counts = [
     `${nTried} ${nTried === 1 ? 'point' : 'points'} tried`,
-    ...(nValid < nTried ? [`${nValid} of them have a result`] : []),
+    ...(nValid < nTried ? [`${nValid} of them ${nValid === 1 ? 'has' : 'have'} a result`] : []),
     ...(nStopped ? [`${nStopped} stopped early because other trials were better`] : []),
   ];
   const columns = [

@@ -56,8 +56,7 @@ describe('the answer of a chart with one winner', () => {
       'vary speed = [1 GB/s, 2 GB/s, 8 GB/s]',
       'chart line(x: size, y: time, series: speed)',
     );
-    const lead = 'at 4 MB, by a factor of 4 over `2 GB/s` and 8 over `1 GB/s`';
-    assert.equal(report.answer?.text, `\`8 GB/s\` is fastest at every size: ${lead}.`);
+    assert.equal(report.answer?.text, '`8 GB/s` is fastest at every size, by a factor of 4 over `2 GB/s`.');
     assert.equal(answerBelow(report.charts[0], report.answer), undefined);
   });
 
