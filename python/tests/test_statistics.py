@@ -272,7 +272,9 @@ class Statistics(unittest.TestCase):
         arrays = [np.array(values, dtype=float) for values in (found, expected)]
         np.testing.assert_allclose(*arrays, rtol=1e-6, atol=1e-12, err_msg=self.where)
 
-    def check_table(self, chart: dict, cells: pd.DataFrame, best: str, groups: list) -> list[pd.DataFrame]:
+    def check_table(
+        self, chart: dict, cells: pd.DataFrame, best: str, groups: list, has_winner: bool = True
+    ) -> list[pd.DataFrame]:
         """`cells` and `groups` are in reading order. Returns the cells with their texts in each format."""
         self.assert_close(np.ravel(chart["cells"]), cells["mean"])
         deviations = [value or 0 for row in chart["summary"]["deviations"] for value in row]
@@ -289,7 +291,7 @@ class Statistics(unittest.TestCase):
             by_group = table.groupby(pd.Series(groups))
             winners = np.isclose(table.shown, by_group.shown.transform(best), rtol=1e-12, atol=0)
             winners &= ~(by_group.bound.transform("min") < table.shown)
-            self.assertEqual(list(table.bold), list(winners), message)
+            self.assertEqual(list(table.bold), list(winners & has_winner), message)
             self.seen |= {"tie"} if by_group.bold.sum().max() > 1 else set()
             tables.append(table)
         return tables
@@ -340,7 +342,11 @@ class Statistics(unittest.TestCase):
         fresh = pd.DataFrame({**run["axes"], **run["metrics"]} for run in records if run.get("isFresh"))
         table = next(chart for chart in report["charts"] if "summary" in chart)
         cells = over_seeds(fresh.assign(score=1 - fresh.gradientNorm**2), ["method"], "score").loc[table["y"]["values"]]
-        self.check_table(table, cells, "max", [0] * len(cells))
+        # A default table marks only a winner of the paired test.
+        first, second = (seeds.to_numpy() ** 2 for _, seeds in fresh.groupby("method").gradientNorm)
+        leads = first - second
+        has_winner = bool(abs(leads.mean()) > 2.2621572 * leads.std(ddof=1) / np.sqrt(10))
+        self.check_table(table, cells, "max", [0] * len(cells), has_winner)
         for search in report["searches"]:
             method, best = search["at"]["method"], search["best"][0]
             self.assertEqual(best["axes"]["lr"], runs.lr[runs[runs.method == method].gradientNorm.idxmin()])

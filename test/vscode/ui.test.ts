@@ -129,7 +129,7 @@ describe('user interface', () => {
       cells.join(' | '),
     );
     assert.equal(await panel.locator('.figures thead th').count(), cells.length);
-    assert.match((await panel.locator('td.figure').first().getAttribute('title')) ?? '', /^[\d.e-]+ B\/s$/);
+    assert.match((await panel.locator('.figures td.figure').first().getAttribute('title')) ?? '', /^[\d.e-]+ B\/s$/);
   });
 
   it('the chart is painted, in a colour for each line', async () => {
