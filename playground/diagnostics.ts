@@ -27,6 +27,8 @@ async function show(client: LSPClient, { uri, diagnostics }: lsp.PublishDiagnost
   const plugin = view && LSPPlugin.get(view);
   if (!plugin) return;
   const { syncedDoc } = plugin;
+  // They have no version, and can belong to a longer text that was just replaced.
+  if (diagnostics.some(({ range }) => range.end.line >= syncedDoc.lines)) return;
   const fixes = diagnostics.length > 0 ? await fixesFor(client, uri, diagnostics) : [];
   // After a change of the text or of the open file, new diagnostics follow.
   if (plugin.syncedDoc !== syncedDoc || LSPPlugin.get(view) !== plugin) return;

@@ -220,7 +220,9 @@ describe('the answer of compared runs', () => {
         'vary (rule, pace) = [(sgd(0.1), 1 s), (momentum(0.2, 0.1), 4 s)]',
       );
       assert.match(sweep.answer?.text ?? '', /^`sgd` reaches .* first, .*`momentum` ends with/);
-      assert.equal(joinReports(comparedRuns(stored)).answer?.text.replace(/`(\w+)[^`]*`/g, '`$1`'), sweep.answer?.text);
+      // Only the sweep can be tuned.
+      const expected = sweep.answer?.text.replace(', at these rates', '');
+      assert.equal(joinReports(comparedRuns(stored)).answer?.text.replace(/`(\w+)[^`]*`/g, '`$1`'), expected);
     }),
   );
 });

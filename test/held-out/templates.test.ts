@@ -18,7 +18,7 @@ const FILES = Object.fromEntries(
 );
 const TRAININGS = Object.keys(FILES).filter((name) => name.endsWith('.syncline') && /^\s*train /m.test(FILES[name]));
 /** An explanation takes up to 40 runs, so only the exhaustive size has all templates. */
-const QUICK = ['tune-optimizer.syncline', 'own-method.syncline'];
+const QUICK = ['tune-optimizer.syncline'];
 
 const uri = 'memory:/e.syncline';
 const services = { catalog: builtinCatalog, analyze: analyzerOf(FILES) };

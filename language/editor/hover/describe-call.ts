@@ -17,9 +17,10 @@ export function describeCall(node: AstNode, kind: AnyDescriptor, catalog: Catalo
       .filter(([name]) => written.has(name) === isWritten)
       .map(([name, param]) => `- ${docs.describeParam(name, param)}`);
   const parts = [describeDataAt(node, catalog), `**${kind.category}** — ${kind.summary}`];
+  const signature = docs.fence(docs.signatureOf(kind));
   const optional = [
     ...rowsOf(true),
-    docs.fence(docs.signatureOf(kind)),
+    signature,
     docs.describeKnownNames(kind),
     rowsOf(false).join('\n'),
     // Later paragraphs would not make sense without the earlier ones.
@@ -27,6 +28,14 @@ export function describeCall(node: AstNode, kind: AnyDescriptor, catalog: Catalo
     docs.describeExamples(kind),
     ...kind.cites.map(docs.describeCitation),
   ];
-  for (const part of optional) if (lengthOf([...parts, part].join(' ')) <= MAX_WORDS) parts.push(part);
+  // Takes the place of a signature that does not fit.
+  const names = `Parameters: ${Object.keys(kind.params)
+    .map((name) => `\`${name}\``)
+    .join(', ')}`;
+  for (const [index, part] of optional.entries()) {
+    const reserved = index < optional.indexOf(signature) ? names : '';
+    if (lengthOf([...parts, part, reserved].join(' ')) <= MAX_WORDS) parts.push(part);
+    else if (part === signature && lengthOf([...parts, names].join(' ')) <= MAX_WORDS) parts.push(names);
+  }
   return parts.filter(Boolean).join('\n\n');
 }

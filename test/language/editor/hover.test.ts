@@ -71,10 +71,11 @@ describe('hover', () => {
       assert.equal(await hover(text), '', text);
   });
 
-  itLong('shows every parameter of every kind of the catalog with its default', async () => {
+  itLong('names every parameter of every kind of the catalog', async () => {
     for (const kind of builtinCatalog.kinds) {
       const found = await hover(fileWith(kind.category, `|${kind.examples[0]}`));
-      for (const name of Object.keys(kind.params)) assert.ok(found.includes(`\`${name}\``), `${name} of ${kind.name}`);
+      for (const name of Object.keys(kind.params))
+        assert.match(found, new RegExp(`\\b${name}[\`?:]`), `${name} of ${kind.name}`);
     }
   });
 });

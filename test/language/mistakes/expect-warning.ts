@@ -12,7 +12,8 @@ async function warningsIn(text: string, library?: string): Promise<string> {
     : analyze(text));
   const lines = text.split('\n');
   const described = issues
-    .filter(({ severity }) => severity !== 'info')
+    // The cases of a table share their declarations, and each uses only some.
+    .filter(({ severity, code }) => severity !== 'info' && code !== 'name/unused')
     .map((issue) => {
       const { startLine, startCharacter, endCharacter } = issue.place;
       return `${issue.code} at ${lines[startLine].slice(startCharacter, endCharacter)}: ${fullText(issue)}`;
