@@ -48,6 +48,8 @@ async function reduced(text: string, whole: Rewritten, places: Places, all: read
   }
   for (const line of places.experiment.statements.toReversed()) {
     const deletion: Edit = { ...rangeOf(line), text: '' };
+    // A deletion inside an edit would undo that edit.
+    if (pair.edits.some(({ start, end }) => start < deletion.start && deletion.end < end)) continue;
     await attempt({ ...pair, baseline: [deletion, ...(pair.baseline ?? [])], edits: [deletion, ...pair.edits] });
   }
   const { main, imported } = edited(text, pair.edits);

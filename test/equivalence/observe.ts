@@ -80,7 +80,7 @@ function factsOf(
   function add(path: string, value: unknown): void {
     if (typeof value === 'object' && value !== null) {
       // The axis values of a series or a mark are compared by position, because an axis can be renamed.
-      const parts = / (?:axes|point)$/.test(path) ? Object.values(value) : value;
+      const parts = / (?:axes|point|points \d+)$/.test(path) ? Object.values(value) : value;
       for (const [key, part] of Object.entries(parts)) add(`${path} ${key}`, part);
     } else if (value !== undefined && (typeof value !== 'string' || /^direction| (better|outcome|scale)$/.test(path))) {
       facts.set(path, value);

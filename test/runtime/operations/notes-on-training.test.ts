@@ -16,6 +16,6 @@ it('training names the algorithm that `best` has chosen, and what its times leav
   const { rows, notes } = createReport(experiment, [...runExperiment(experiment, builtinCatalog)]);
   assert(rows.every(({ chosen }) => typeof chosen === 'string' && chosen !== ''));
   assert.equal(notes?.length, 2);
-  assert.equal(notes[0], 'compressing gradients takes no time, as set by `compressionTime`');
+  assert.equal(notes[0], 'compressing gradients takes no time, as set by `compressionTime` (2 of 4 runs, with `0 s`)');
   assert.match(notes[1], /torus routing/);
 });
