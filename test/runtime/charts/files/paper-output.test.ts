@@ -205,7 +205,10 @@ describe('a summary table', () => {
   it('follows the first chart if the file has no table', async () => {
     const chart = 'chart line(x: step, y: loss, series: method, facet: c)';
     assert.equal(
-      reportLatex(await reportOf(...SWEEP, chart)),
+      reportLatex(await reportOf(...SWEEP, chart)).replace(
+        /Winners are [^}]*/,
+        'The lowest value of each column is marked.',
+      ),
       reportLatex(await reportOf(...SWEEP, chart, 'chart table(row: method, column: c, value: loss)')),
     );
   });

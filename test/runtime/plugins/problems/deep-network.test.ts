@@ -28,7 +28,8 @@ describe('deepNetwork', () => {
     const x = deep.startAt();
     const [ofDeep, ofLinear] = [deep.measureAt(x), linear.measureAt(x)];
     // Another order of summation gives other rounding errors.
-    assert.deepEqual({ ...ofDeep, loss: 0 }, { ...ofLinear, loss: 0 });
+    assert.deepEqual({ ...ofDeep, loss: 0, testLoss: 0 }, { ...ofLinear, loss: 0, testLoss: 0 });
+    assert(Math.abs(ofDeep.testLoss! - ofLinear.testLoss!) < 1e-14);
     assert(Math.abs(ofDeep.loss! - ofLinear.loss!) < 1e-14);
     for (const [i, slope] of deep.gradientAt(x).mean.entries()) {
       assert(Math.abs(slope - linear.gradientAt(x).mean[i]) < 1e-14);

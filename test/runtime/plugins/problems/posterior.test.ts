@@ -33,7 +33,8 @@ describe('posterior', () => {
     const [{ rows, notes }] = await trainEach(BENT, 'train posterior(mine) with rule for 600 steps', ['svgd(0.5)']);
     // p[1] is half the square of a standard normal number, plus another one.
     assertMoments(rows, [0, 0.5], [1, 1.5]);
-    assert.deepEqual(notes, []);
+    assert.equal(notes.length, 1);
+    assert.match(notes[0], /^the posterior multiplies the loss by 1,/);
   });
 
   itLong('gives a written Metropolis sampler the scaled loss with the prior, also from a function', async () => {
