@@ -9,6 +9,7 @@ import { SAVED_WEIGHTS } from '../../api/torch.ts';
 const DESCRIPTIONS = [
   /^(The|Its) global batch is \S+ sequences? of \S+ tokens?\.$/,
   /^The busiest link is .+, busy for \S+ % of the time( with `[^`]+`)?( at seed \d+)?\.$/,
+  /^\S+ links.* are about equally busy, for up to \S+ % of the time( with `[^`]+`)?( at seed \d+)?\.$/,
   /^Hash collisions cost nothing in \d+ seeds\.$/,
   /^Other jobs do not slow it down\.$/,
   /^vectors: on the (host|device `[^`]+`), in float\d+$/,
