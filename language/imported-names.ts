@@ -1,4 +1,4 @@
-/** What the known files import from each other. Unlike other diagnostics, those of unused declarations depend on it. */
+/** What the known files import from each other. Only the diagnostics of unused declarations depend on it. */
 import { DocumentState, type LangiumDocument, type LangiumSharedCoreServices } from 'langium';
 import { realAddress } from './same-file.ts';
 import { importedUri } from './semantics/names/imported-uri.ts';

@@ -1,4 +1,4 @@
-/** Predictions for new rows equal those of scikit-learn, which `sklearn_predictions.py` has stored. */
+/** Predictions for new rows equal scikit-learn's predictions, which `sklearn_predictions.py` has stored. */
 import { readFileSync } from 'node:fs';
 import { assertClose, planned, tableOf } from './project.ts';
 

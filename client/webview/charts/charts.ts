@@ -21,7 +21,7 @@ export interface Charts {
   readonly searchProgress: HTMLElement;
   /** Contains the default charts of the `measure` lines of bodies. */
   readonly ownMetrics: HTMLElement;
-  /** Puts those of the parts that are not hidden below the first chart. */
+  /** Puts the visible parts below the first chart. */
   setBelowFirst(parts: readonly HTMLElement[]): void;
   /** Returns the number of charts. */
   show(view: ResultsView): number;
