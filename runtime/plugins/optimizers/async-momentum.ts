@@ -29,11 +29,11 @@ pi) of \`|e^(iw) - 1| |e^(iw) - momentum| = lr a\`, the bound is \`1 + (pi - arg
 steps it is about \`(pi / 2) (1 - momentum) / (lr a)\`: more momentum allows less delay. Without delay, it is stable for \`lr < 2 (1 +
 momentum) / a\`.
 
-The theorem of Liu et al. requires a delay of order \`(1 - momentum)^2 / lr\`, which is sufficient for small steps; \`delayBound\` is the
+On the poster of Liu et al., a delay of order \`(1 - momentum)^2 / lr^(1 - gamma)\`, with gamma > 0, is sufficient for small steps; \`delayBound\` is the
 exact limit of the linearized method.
 
 **Validated** bounds of 115.06, 74.36, 53.56, 32.58 and 13.76 for momentum 0.7, 0.8, 0.85, 0.9 and 0.95 at lr 0.0005 on eigenvalues 4,
-3, 2, 1, whose optimal delays the paper reports as 120, 80, 60, 30 and 10; runs converge at the largest stable delay and diverge at the
+3, 2, 1; runs converge at the largest stable delay and diverge at the
 next one.`,
   written: `/** Momentum with gradients that are \`delay\` steps old (Liu and others, 2018). */
 optimizer delayedMomentum(lr: positive, momentum: fraction = 0.9, delay: count) {

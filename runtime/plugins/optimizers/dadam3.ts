@@ -20,8 +20,8 @@ import {
 export const dadam3 = defineOptimizer({
   name: 'dadam3',
   summary: 'DADAM^3 (a reconstruction): decentralized, adaptive, optimistic steps for min-max games.',
-  doc: `**A reconstruction** from the abstract of the paper and the two methods that it combines: the second moment of DADAM (Nazari, Tarzanagh,
-Michailidis) and decentralized optimistic steps. It was not compared with the authors' code.
+  doc: `**A reconstruction** from the paper's abstract; its text and its authors' program were not available. We combine the second moment of DADAM (Nazari, Tarzanagh,
+Michailidis) with decentralized optimistic steps.
 
 Worker v has an iterate Z and a base X, rows of matrices; W is the averaging matrix of the network, applied \`rounds\` times (t). Each
 step:
@@ -34,27 +34,29 @@ step:
 
 **secondMoment** \`local\`: every worker scales by its own Vh. If their data differ, different scales move the point at which their steps
 cancel. This bias does not decrease with lr, or on a complete graph. \`shared\`: Vh is averaged with the neighbours too, \`Vh = W^t Vh\`,
-which removes it. \`none\`: no scaling, \`D = M\`: decentralized optimistic stochastic gradients (DOSG, also DPOSG).
+which removes it. \`none\`: no scaling, \`D = M\`: a variant of decentralized optimistic stochastic gradients (DOSG, also DPOSG).
 
 **Limits** one worker, \`none\`, beta1 = 0: \`ogda\`. Complete graph: the method with the mean of the steps.
 
 **beta1** near 0: with momentum, bilinear games diverge, for example with 0.5.
 
-**Rates** according to the paper: a stationary point of accuracy eps needs about eps^-4 gradients, with batches of size eps^-2. The
+**Rates** as recalled, and not compared with the paper: a stationary point of accuracy eps needs about eps^-4 gradients, with batches of size eps^-2. The
 differences between workers decrease with \`mixingRate ^ rounds\`.
 
 **Cost** \`2 rounds\` messages of the size of the iterate over every edge and direction per step, \`3 rounds\` with shared moments.
+This rule averages both X and Z. Independent programs of DPOSG and DADAM average once per step, and so send half the bytes; how often DADAM^3 averages is not
+known to us. With \`x = base - lr * d\` as its last line, the written form has one exchange per step.
 
 **Validated** against OGDA within 1e-12; if all workers have the same game, they reach the equilibrium within 1e-8; with games that differ, the
 methods have the same order as in an independent program.
 
 **Compared** with the best of five learning rates for each method, on held-out seeds (means with 95 % confidence intervals):
 
-- On a small GAN (\`examples/papers/gan.syncline\`), it beats optimistic steps without scaling, as the paper claims: its distance to the real images is
+- On a small GAN (\`examples/papers/gan.syncline\`), it beats optimistic steps without scaling, as the abstract claims for DOSG: its distance to the real images is
   lower by 0.47 ± 0.36. It is no better than decentralized Adam or SGD.
 - On a game with a rare large gradient (\`examples/papers/game.syncline\`) and with \`beta2\` near 0, it reaches the equilibrium, while decentralized Adam stays
   near the start. Adam with \`beta2: 0.99\` and optimistic steps without scaling also reach it.`,
-  written: `/** DADAM^3 (Barazandeh and others, 2021): optimistic adaptive steps, averaged with the neighbours. */
+  written: `/** Our reconstruction of DADAM^3: optimistic adaptive steps, averaged with the neighbours. */
 optimizer optimisticAdam(lr: positive, beta1: fraction = 0, beta2: fraction = 0.9, beta3: fraction = 0.9) {
   state base = x
   state m    = 0
@@ -123,7 +125,7 @@ optimizer optimisticAdam(lr: positive, beta1: fraction = 0, beta2: fraction = 0.
       choices: {
         local: 'Every worker uses its own second moment, which leaves a bias if the data of the workers differ.',
         shared: 'Second moments are averaged with neighbours, as iterates are.',
-        none: 'No scaling: decentralized optimistic gradients (DPOSG).',
+        none: 'No scaling: a variant of decentralized optimistic gradients (DPOSG).',
       },
     },
     epsilon: { kind: 'positive', doc: 'Added to the square root of the second moment.', default: 1e-8 },

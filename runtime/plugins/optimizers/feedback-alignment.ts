@@ -30,7 +30,7 @@ of the width, but the network still learns. With decay, it stays above a constan
 square root of the width; with a fixed number, the alignment decreases with the width.
 
 **Rate** For \`parametrization: ntk\` in the limit of large widths the errors follow \`e = (I - lr (G + H)) e\` with
-\`G = E[psi psi^T]\` and an H that vanishes at the start. With gamma the smallest eigenvalue of G, Song, Xu and Lafferty prove
+\`G = E[psi psi^T]\` and an H that vanishes at the start. With gamma the smallest eigenvalue of G, the bound, as recalled, is
 \`|e(t)| <= (1 - lr gamma / 4)^t |e(0)|\` (\`errorFactor\`), for steps that are small compared with \`2 / lambda_max(G)\` (\`stepBound\`). Both
 are known for full batches of up to 100 samples with real labels, linear and ReLU neurons.
 
@@ -120,7 +120,7 @@ optimizer outerDecay(lr: positive, decay: real = 0, decaySteps: count = 0) {
     {
       name: 'errorFactor',
       unit: '',
-      doc: 'Guaranteed factor by which the norm of the training errors shrinks per step in a wide network (Song, Xu and Lafferty, 2021): `1 - lr gamma / 4`, where gamma is the smallest eigenvalue of the kernel matrix of the hidden layer. No value if the kernel is not known.',
+      doc: 'Upper bound, as recalled, on the factor by which the norm of the training errors shrinks per step in a wide network: `1 - lr gamma / 4`, where gamma is the smallest eigenvalue of the kernel matrix of the hidden layer. No value if the kernel is not known.',
     },
     {
       name: 'alignment',

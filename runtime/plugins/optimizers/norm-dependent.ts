@@ -22,11 +22,12 @@ neuron with \`a = 0\` or \`w = 0\` has no mass and stays as it is.
 
 **An intercept** belongs to no neuron, and takes plain gradient steps. The written form leaves it at its start.
 
-The paper does not give this exact form of the step size; it follows from the invariances.
+**Source** This step size and the requirement of invariance are ours. The abstract of Akiyama and Suzuki names a norm-dependent step size, without a
+formula. The paper's text was not available, and its rule may differ. Where \`|a| = |w|\`, ours is plain gradient descent.
 
 **Validated** invariance to 1e-12 over 50 steps where gradient descent differs by several percent; outer weights keep their signs; on \`teacherStudent\`,
 a wide student finds the teacher.`,
-  written: `/** Step sizes that depend on the norms of each neuron (Akiyama and Suzuki, 2021). */
+  written: `/** Step sizes that depend on the norms of each neuron, and are invariant under its rescaling. */
 optimizer neuronSteps(lr: positive) {
   for each neuron {
     let a = norm(outgoing * x)

@@ -16,7 +16,7 @@ with Q the eigenvalues of the kernel k, q the density of the samples as a diagon
 The sum of the leverages is \`d(epsilon) = tr S (S + epsilon)^{-1}\`, the degrees of freedom. A frequency then has the features
 \`sqrt(w / M) (cos, sin)\` with \`w = Q(v) / (N p(v))\`, whose kernel has k as its mean.
 
-SGD learns their weights with steps \`2 / (lambda (offset + t))\` and the weighted iterate average that the paper analyzes; the offset is the smallest one
+SGD learns their weights with steps \`2 / (lambda (offset + t))\` and a weighted average of the iterates, both as recalled; the offset is the smallest one
 for which the first step is stable. If labels have a margin, the classification error in excess of the Bayes error decreases
 exponentially.
 
@@ -130,7 +130,7 @@ optimizer leverageFeatures(features: count, epsilon: positive = 0.001, regulariz
       doc: 'Which function is returned as the result.',
       default: 'weighted',
       choices: {
-        weighted: 'The mean of all functions so far, with weights that grow linearly, as in the theorems.',
+        weighted: 'The mean of all functions so far, with weights that grow linearly.',
         last: 'The last function, which has more noise from the last samples.',
       },
     },

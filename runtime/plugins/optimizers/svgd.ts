@@ -26,8 +26,10 @@ j and elements g of the \`group\`:
 
 With the equivariant kernel on a density with this symmetry, exactly: \`phi(g x) = R_g phi(x)\`; replacing a particle by one of its images (its transformed copies under the group)
 does not change the run; n particles move like all n |G| images together in the plain method. With a group of one element all three are
-the plain method. For \`rotations\` the means are closed forms in Bessel functions. The code of the authors uses the invariant kernel
-(with doubled repulsion, which is omitted here). Its phi is invariant, not equivariant, so images of a particle do not stay images.
+the plain method. For \`rotations\` the means are closed forms in Bessel functions.
+
+**Source** The equivariant kernel is a reconstruction, which a comment in the program of Jaini et al. confirms. No \`kernel\` equals that program: it has
+untransformed scores with twice the equivariant repulsion, and for all rotations, a kernel of the radii.
 
 **Step sizes** A mean over images makes the kernel smaller: by 1 / |G| if only one image is near, and for \`rotations\` of a point at
 distance r by about \`h / (r sqrt(2 pi))\`. Steps can be longer by the inverse factor.

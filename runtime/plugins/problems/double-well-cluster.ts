@@ -14,7 +14,7 @@ export const doubleWellCluster = defineProblem({
 \`4 + 1.49\`, and four points cannot all have such distances.
 
 **Centre of mass** The energy does not depend on the position of the configuration. To make the density finite, the centre of mass has
-an independent normal density with standard deviation \`trap\`. (The papers remove the centre from the space.)
+an independent normal density with standard deviation \`trap\`. (The program of Jaini et al. subtracts the centre instead.)
 
 **Symmetric** under permutations of the points (S_n), rotations and reflections, so \`product(cyclic(4), permutations(4))\` is a symmetry
 group.

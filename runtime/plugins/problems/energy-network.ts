@@ -33,11 +33,11 @@ Because the network is bounded, the first term makes p a density for all weights
 parameters are w, b and v, four numbers per neuron.
 
 \`loss\` and the gradient that optimizers get are sums over a grid and need no sampler. With \`ebm\`, the gradient is the difference of the
-means over true samples and over particles, as in the paper.
+means over true samples and over particles, as in the authors' program.
 
 **Your own samples** are a target as \`kernelDensity(data)\`. For standardized columns, use a \`base\` of about 1.2.
 
-**Difference from the paper** The network of the paper is \`log(1 + net^2)\` of invariant features with two hidden layers.
+**Difference from the authors' program** Its network is \`log(1 + net^2)\` of invariant features with two hidden layers.
 
 **Available to optimizers**: the energy, and samples from the target density.
 
