@@ -5,7 +5,7 @@ import { argumentFor, headsOf } from '../../runtime/bodies/written-heads.ts';
 
 export interface BoxText {
   readonly written: string;
-  /** What an asynchronous server receives. */
+  /** What `gradient` is, unless it is the plain gradient of the loss. */
   readonly message?: string;
   /** The argument of the optimizer for a parameter of the text. */
   argumentOf(param: string): string;
@@ -18,8 +18,8 @@ export function boxTextOf(
   categoryOf: (argument: string) => Category | undefined,
 ): BoxText | undefined {
   const server = isAsynchronous ? descriptor.serverBox : undefined;
-  let written = server?.written ?? descriptor.written;
-  let message = server?.message;
+  let written = (server ?? descriptor.box ?? descriptor).written;
+  let message = (server ?? descriptor.box)?.message;
   if (written === undefined) return undefined;
   const renamed = new Map<string, string>();
   for (const [param, { name = param, replace }] of Object.entries(

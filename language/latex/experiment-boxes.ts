@@ -95,7 +95,7 @@ export async function experimentBoxes(
         : [];
     if (unprinted.length > 0) notes.add(`no box shows: ${unprinted.join('; ')}`);
     for (const { in: what, settings, arguments: args, doc } of writtenDifferencesOf(descriptor)) {
-      if (source && what === 'weights' && !settings && !args)
+      if (source && !boxText?.message && what === 'weights' && !settings && !args)
         notes.add(`the box of \`${kind.kind}\` is printed from its text: ${doc}`);
     }
     if (source) {
@@ -113,13 +113,14 @@ export async function experimentBoxes(
         ...ofWorkers,
         ...differences,
       ];
-      const { isDeterministic } = gradients;
+      const { isDeterministic, hasParticles } = gradients;
       const title = titleOf(descriptor, kind, gradients);
       print(source, {
         label: kind.kind,
         message: boxText?.message,
         title,
         isDeterministic,
+        hasParticles,
         ahead,
         textOf,
         averaging,

@@ -2,7 +2,7 @@
 
 import { type AstNode, AstUtils } from 'langium';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
-import { checkedBody } from '../../runtime/bodies/methods/checks/check-body.ts';
+import { checkedBody, checkedFor } from '../../runtime/bodies/methods/checks/check-body.ts';
 import { allIn } from '../../runtime/bodies/methods/program.ts';
 import * as ast from '../generated/ast.ts';
 import { sourceOfBody } from '../semantics/bodies/elaborate-body.ts';
@@ -25,13 +25,14 @@ export interface BodyNotation extends Notation {
 /** Built-in functions that turn a single vector into a number. */
 const REDUCTIONS = ['sum', 'mean', 'min', 'max', 'median', 'argmin', 'argmax'];
 
-/** `printed` are all declarations of the box. For a single worker (`isAlone`), its index is empty. */
+/** `printed` are all declarations of the box. For a single worker (`isAlone`), its index is empty. Particles start apart. */
 export function createNotation(
   declaration: ast.KindDeclaration,
   printed: readonly AstNode[],
   file: ElaboratedFile,
   catalog: Catalog,
   isAlone: boolean,
+  hasParticles = false,
 ): BodyNotation {
   const nodes = printed.flatMap((one) => [...AstUtils.streamAst(one)]);
   const names = nodes.map((node) =>
@@ -39,7 +40,7 @@ export function createNotation(
   );
   const usual = createSymbols(new Set(names));
   const symbol: SymbolOf = (name, subscript) => (isAlone && name === 'worker' ? '' : usual(name, subscript));
-  const locals = isAlone ? undefined : localVariables(declaration, file);
+  const locals = isAlone ? undefined : localVariables(declaration, file, hasParticles);
 
   function isVector(node: ast.Expression): boolean {
     if (ast.isIndex(node)) return false;
@@ -97,10 +98,12 @@ export function createNotation(
 function localVariables(
   declaration: ast.KindDeclaration,
   file: ElaboratedFile,
+  hasParticles: boolean,
 ): ReadonlySet<AstNode | string> | undefined {
   const body = file.bodies.get(declaration);
   if (typeof body !== 'object' || body.category !== 'optimizer') return undefined;
-  const { program, own } = checkedBody(body);
+  const checked = checkedBody(body);
+  const { program, own } = hasParticles ? checkedFor(checked, 'density') : checked;
   if (!own) return undefined;
   const locals = new Set<AstNode | string>([...program.inputs].flatMap(([name, { isOwn }]) => (isOwn ? [name] : [])));
   for (const instruction of allIn(program.instructions)) {

@@ -5,6 +5,7 @@ import type { Category, Param } from '../../runtime/api/descriptor.ts';
 import { headsOf } from '../../runtime/bodies/written-heads.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { assertSameWeights, trainEach } from '../runtime/bodies/methods/run-file.ts';
+import { withTables } from '../runtime/plugins/with-tables.ts';
 import { sample, sampleGenerated } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
@@ -108,5 +109,27 @@ describe('components in algorithm boxes', () => {
       `train quadratic([1]) with ${rule} across workers(2, computeTime: 1 s, barrier: asynchronous) for 9 steps`,
     );
     assert.match(box, /local steps of \$\\operatorname\{inner\}.*not shown:\} period = piecewise/s);
+  });
+});
+
+describe('the box of', () => {
+  it('a sampler indexes its particles', async () => {
+    const box = await boxOf(lineOf('svgd', 'svgd(0.1)'));
+    assert.match(box, /initial particles \$x_\{i\}\$/);
+    assert.match(box, /\\gets x_\{i\} - .*\(x_\{j\}\)_\{j < n\}/);
+    assert.doesNotMatch(box, /\\gets x\$/);
+  });
+
+  it('label noise defines its gradient, and has the steps of the method', async () => {
+    assert.match(await boxOf(lineOf('labelNoise', 'labelNoise(0.1, sigma: 0.3)')), /\$g\$ is computed with new noise/);
+    const args = '0.1, sigma: 0, momentum: 0.5';
+    const [builtIn, printed] = await withTables(
+      {},
+    ).runsOf(`${builtinCatalog.find('optimizer', 'labelNoise')?.box?.written}
+      experiment e {
+        train twoLayerNetwork(iris) with rule for 12 steps
+        vary rule = [labelNoise(${args}, schedule: cosine), noisySteps(${args}, lrSchedule: cosine)]
+      }`);
+    assert.ok(Math.abs(Number(builtIn.metrics.loss) - Number(printed.metrics.loss)) < 1e-12);
   });
 });

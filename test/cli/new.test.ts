@@ -10,6 +10,7 @@ import { HANG_LIMIT } from '../hang-limit.ts';
 import { installPackage } from '../link-folder.ts';
 import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
+import { IDEAS } from './paper-ideas.ts';
 
 const names = PLUGIN_TEMPLATES.map(({ name: category }) => [
   category,
@@ -61,6 +62,8 @@ describe('syncline new experiment', () => {
           stdout: '',
           stderr: '1 file: 0 errors, 0 warnings\n',
         });
+        // paper-ideas.test.ts runs these.
+        if (name in IDEAS) continue;
         const tested = await call(['test', files[0]]);
         assert.equal(tested.code, 0, tested.stdout + tested.stderr);
       }

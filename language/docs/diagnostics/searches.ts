@@ -33,7 +33,7 @@ export const SEARCH_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'search/fixed-goal',
     severity: 'warning',
-    when: 'the goals read no result, or only the `steps` of runs with a fixed length.',
+    when: 'the goals read no result, or only the `steps` of runs with a fixed length. A search with `until` is not marked, because only runs that meet the condition count.',
     why: 'The runs then have no influence on which point is the best.',
     fix: 'Use a metric of the runs, or end them with `until`.',
   },

@@ -41,16 +41,29 @@ export function samplerSentences(metric: string, results: Results, points: reado
   ];
 }
 
-const FAILED_SPREAD: readonly string[] = ['posterior/narrow', 'posterior/wide'];
+const FAILED_SPREAD: readonly string[] = ['posterior/narrow', 'posterior/wide', 'posterior/escaping'];
 
-/** If only some runs fail the test, their notes name them. */
+/** If only a minority of the seeds fail, their notes name them. */
+function failsSpreadTest({ runs }: FinishedPoint): boolean {
+  const failed = runs.filter(({ structuredNotes }) =>
+    structuredNotes?.some(({ code }) => FAILED_SPREAD.includes(code)),
+  );
+  return 2 * failed.length > runs.length;
+}
+
 function withSpreadTest(estimates: string, samples: readonly Sample[]): string {
-  const haveFailed = samples
-    .flatMap(({ runs }) => runs)
-    .every(({ structuredNotes }) => structuredNotes?.some(({ code }) => FAILED_SPREAD.includes(code)));
-  return haveFailed
-    ? `The particles fail the spread test, so these estimates are unreliable: ${continued(estimates)}`
-    : estimates;
+  const failed = samples.filter(failsSpreadTest);
+  if (failed.length === 0) return estimates;
+  if (failed.length === samples.length)
+    return `The particles fail the spread test, so these estimates are unreliable: ${continued(estimates)}`;
+  const names = failed.length > MAX_POINTS ? counted(failed.length, 'point') : andList(failed.map(({ name }) => name));
+  return `The particles of ${names} fail the spread test, so their estimates are unreliable: ${continued(estimates)}`;
+}
+
+/** Precedes a ranking of samplers, unless a part of them passes the test. */
+export function failedSpreadTest(points: readonly FinishedPoint[]): Note | undefined {
+  if (!points.every(failsSpreadTest)) return undefined;
+  return answerNote('sampling/failed-spread', 'All samplers fail the spread test, so their estimates are unreliable.');
 }
 
 /** The mean and the standard deviation of each weight, at each point of a small sweep. A posterior has them with any answer. */

@@ -29,7 +29,7 @@ import { shownAsOf } from '../table/shown-units.ts';
 import { divergenceSentence } from './divergence-sentence.ts';
 import type { Finding } from './finding.ts';
 import { risenLoss } from './risen-loss.ts';
-import { samplerSentences } from './sampler-answer.ts';
+import { failedSpreadTest, samplerSentences } from './sampler-answer.ts';
 import { counted, quoted, rounded } from './words.ts';
 
 interface Training {
@@ -57,9 +57,14 @@ export function trainingAnswer({ study, question, points }: Inquiry, finding: Fi
   if (finding.statement) return composeAnswer([...problems, finding.statement], { isWarning });
   const estimates = finding.comparison ? [] : samplerSentences(target.metric, results, points);
   if (estimates.length > 0) return composeAnswer([...problems, ...estimates], { isWarning });
-  const fit = experiment.charts.length === 0 && divergenceSentence(results, points);
-  if (results.grid.nPoints > 1)
-    return composeAnswer([...problems, ...lastValues(training, finding), fit], { isWarning });
+  const isRanked = results.grid.nPoints > 1 && finding.comparison?.main.criterion.quantity.label === 'divergence';
+  const fit = experiment.charts.length === 0 && divergenceSentence(results, points, isRanked);
+  if (results.grid.nPoints > 1) {
+    const failed = failedSpreadTest(points);
+    return composeAnswer([...problems, failed, ...lastValues(training, finding), fit], {
+      isWarning: isWarning || failed !== undefined,
+    });
+  }
   const caveat = finding.comparison?.main.caveat;
   const single = singleRun(training);
   if (!risen || !single) return composeAnswer([...problems, single && withCaveat(single, caveat), fit], { isWarning });

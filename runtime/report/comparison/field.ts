@@ -60,10 +60,16 @@ export function createField(results: Results, rivals: Rivals, quantity: Expr, x?
     ...(groups.size > 1
       ? { layout: layoutOf(results, conditions, x) }
       : {
-          settingsOf: (point) => chosenTexts({ chosen: results.chosenAt?.(point) }).join(', '),
+          settingsOf: (point) => settingsBeside(quantity, results.chosenAt?.(point)),
           numericAxes: numericAxes(axes, points, results),
         }),
   };
+}
+
+/** A setting that is itself the compared quantity is not repeated. */
+function settingsBeside(quantity: Expr, chosen: Readonly<Record<string, string>> = {}): string {
+  const others = Object.entries(chosen).filter(([name]) => quantity.op !== 'name' || quantity.name !== name);
+  return chosenTexts({ chosen: Object.fromEntries(others) }).join(', ');
 }
 
 /** The first point with each combination of these axes. */

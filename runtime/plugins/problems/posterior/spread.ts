@@ -9,12 +9,17 @@ const STANDARD_ERRORS = 3;
 const FLAT_RATIO = 1e-3;
 const UNCOLLAPSED_VARIANCE = 0.25;
 
+/** Among so many exact samples, the loss almost surely rises outwards at one. */
+const SIGN_TEST_PARTICLES = 10;
+
 /** Writes the gradient of the negative log-density. */
 type Gradient = (x: Float64Array, out: Float64Array) => void;
 
 interface Spread {
   readonly ratio: number;
   readonly standardError: number;
+  /** Whether the loss falls away from the mean at every particle. */
+  readonly fallsOutwards: boolean;
 }
 
 export const meanParticle = (particles: readonly Float64Array[]): Float64Array =>
@@ -37,7 +42,11 @@ export function spreadOf(particles: readonly Float64Array[], gradientAt: Gradien
   const ratio = terms.reduce((sum, term) => sum + term, 0) / n;
   const variance = terms.reduce((sum, term) => sum + (term - ratio) ** 2, 0) / (n - 1);
   // A sample that is narrow by chance also underestimates its error, so the variance under a normal density is a floor.
-  return { ratio, standardError: Math.sqrt(Math.max(variance * studentFactor(n) ** 2, 2 / mean.length) / n) };
+  return {
+    ratio,
+    standardError: Math.sqrt(Math.max(variance * studentFactor(n) ** 2, 2 / mean.length) / n),
+    fallsOutwards: terms.every((term) => term < 0),
+  };
 }
 
 /** Below 30 particles: the quantile of Student's t at three standard errors, divided by 3, by its Cornish-Fisher expansion. */
@@ -46,11 +55,17 @@ const studentFactor = (n: number): number => (n < 30 ? 1 + 2.5 / (n - 1) + 5.75 
 export function notesOnSpread(particles: readonly Float64Array[], gradientAt: Gradient): readonly Note[] {
   if (particles.length === 0) return [];
   if (particles.length === 1) return [ONE_PARTICLE];
-  const { ratio, standardError } = spreadOf(particles, gradientAt);
+  const { ratio, standardError, fallsOutwards } = spreadOf(particles, gradientAt);
   const isNarrow = ratio < 1;
   // Centering lowers the expected ratio of n exact draws by 1 / n.
   const gap = isNarrow ? 1 - 1 / particles.length - ratio : ratio - 1;
-  if (!(Math.abs(ratio - 1) > TOLERANCE && gap > STANDARD_ERRORS * standardError)) return [];
+  const hasFailed = Math.abs(ratio - 1) > TOLERANCE && gap > STANDARD_ERRORS * standardError;
+  const found = `the spread ratio is ${formatQuantity(ratio, '', 2)} instead of 1, so the particles are`;
+  const data = { ratio, severity: gap };
+  // The standard error of escaping particles grows as fast as their ratio.
+  if (ratio < -TOLERANCE && (hasFailed || (fallsOutwards && particles.length >= SIGN_TEST_PARTICLES)))
+    return [warningNote('posterior/escaping', `${found} ${ESCAPING}`, data)];
+  if (!hasFailed) return [];
   const widening =
     Math.abs(ratio) < FLAT_RATIO && meanVariance(particles) > UNCOLLAPSED_VARIANCE
       ? 'the density is much wider, so try a larger step size and `spread`, or `labels: standardized` for a table'
@@ -58,10 +73,12 @@ export function notesOnSpread(particles: readonly Float64Array[], gradientAt: Gr
   const advice = isNarrow
     ? `too concentrated; ${widening}`
     : 'too dispersed; try a smaller step size if the run is unstable, or else more steps';
-  const text = `the spread ratio is ${formatQuantity(ratio, '', 2)} instead of 1, so the particles are ${advice}`;
-  const data = { ratio, severity: gap };
+  const text = `${found} ${advice}`;
   return [isNarrow ? warningNote('posterior/narrow', text, data) : warningNote('posterior/wide', text, data)];
 }
+
+const ESCAPING =
+  'escaping: the loss falls away from their mean; check its sign, because the density is exp(-loss), or add a `prior` if it has no minimum';
 
 const ONE_PARTICLE: Note = warningNote(
   'posterior/one-particle',

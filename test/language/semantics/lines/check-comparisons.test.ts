@@ -83,6 +83,7 @@ const SILENT = [
   `${TRAIN} across workers(5, corrupted: 20%, attack: signFlip, aggregator: a) for 5 steps\nvary a = [mean, median]`,
   'allreduce 1 MB on switched(4, bandwidth: 16 GB/s) using chain(c)\nsearch c = 1 .. 99\nminimize linkBytes("host")',
   'train quadratic([1, 4]) with clipped(sgd(1), maxNorm: 0.01) for 100 steps',
+  'train softmaxRegression(iris) with sgd(lr) until loss < 0.5\nsearch lr = 0.01 .. 1 log\nminimize lr',
   `${SEARCH}\nmaximize -loss`,
   `${SEARCH}\nmaximize higherIsBetter(loss)`,
   `${TRAIN} across workers(5, corrupted: 20%, attack: signFlip(s), aggregator: median) for 5 steps

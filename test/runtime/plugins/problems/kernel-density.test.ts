@@ -61,7 +61,7 @@ describe('kernelDensity', () => {
     assertNear(Number(rows[0].normalDivergence), 0.805, 'baseline', 0.01);
     assert.ok(Number(rows[0].divergence) < 0.7, String(rows[0].divergence));
     assert.match(String(answer?.text), /a fitted normal density has 0\.8/);
-    assert.deepEqual([charts[1].x.title, charts[1].y.title], ['u', 'v']);
+    assert.deepEqual([charts[0].x.title, charts[0].y.title], ['u', 'v']);
     assert.equal(notes?.length, 1);
     assert.match(String(notes), /all 300 rows and the columns `u`, `v`, with numbers standardized/);
   });

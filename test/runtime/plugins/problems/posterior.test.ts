@@ -125,6 +125,27 @@ describe('posterior', () => {
       }
     });
 
+    it('tells escaping particles from narrow ones, even if one is far ahead', () => {
+      const particles = Array.from({ length: 12 }, (_, i) => Float64Array.of((-1) ** i * 10 ** Math.floor(i / 2)));
+      const codesWith = (curvature: number): readonly string[] =>
+        notesOnSpread(particles, ([u], out) => out.set([curvature * u])).map(({ code }) => code);
+      assert.deepEqual(codesWith(-1), ['posterior/escaping']);
+      assert.ok(!codesWith(1e-12).includes('posterior/escaping'));
+    });
+
+    const FAILED = [
+      ['vary lr = [1e-6]', /^The particles fail the spread test/],
+      ['vary lr = [1e-6, 0.3]', /^The particles of `lr = 1e-6` fail the spread test/],
+      ['vary lr = [1e-6, 2e-6]\nminimize abs(spreadRatio - 1)', /^All samplers fail the spread test/],
+    ] as const;
+    for (const [lines, start] of FAILED) {
+      itLong(`comes first in the answer with ${JSON.stringify(lines)}`, async () => {
+        const { answer } = await withTables({}).reportOf(`${written('dot(p, p) / 2')}
+          experiment e { train posterior(mine, spread: 0.1) with svgd(lr, 30) for 100 steps\n${lines} }`);
+        assert.match(String(answer?.text), start);
+      });
+    }
+
     it('appears for samples of half or twice the width, and not within 0.5 to 1.5', () => {
       assert.equal(rateOfNotes(normal(2, 0.5), 50, 20), 1);
       assert.equal(rateOfNotes(normal(2, 2), 50, 20), 1);

@@ -1,0 +1,62 @@
+/** Each starting point shows the idea of its paper, and a claim fails without that idea. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import type { ExperimentReport } from '../../runtime/api/report.ts';
+import { sentencesOf } from '../../runtime/base/notes/answer.ts';
+import templates from '../../templates/list.json' with { type: 'json' };
+import { analyzerOf, run } from '../held-out/project.ts';
+import { itLong } from '../size.ts';
+import { inFolder } from './call-cli.ts';
+import { IDEAS } from './paper-ideas.ts';
+
+const OF_PAPERS = templates.filter(({ detail }) => detail.includes('from a paper'));
+
+function cautionsOf({ answer, structuredNotes = [] }: ExperimentReport): readonly string[] {
+  return [...sentencesOf(answer), ...structuredNotes]
+    .filter(({ role, code }) => role === 'warning' || /^training\/(constant|test-(disagrees|rises))$/.test(code))
+    .map(({ text }) => text);
+}
+
+describe('the starting point', () => {
+  it('of each published method has an idea', () =>
+    assert.deepEqual(OF_PAPERS.map(({ name }) => name).sort(), Object.keys(IDEAS).sort()));
+
+  for (const { name, files, detail } of OF_PAPERS) {
+    const texts = Object.fromEntries(files.map((file) => [file, readFileSync(`templates/${file}`, 'utf8')]));
+    const text = texts[files[0]];
+
+    it(`${name} is short, and is found by "csv" if it reads a table`, () => {
+      const limit = text.match(/^experiment /gm)?.length === 1 ? 30 : 45;
+      assert.ok(text.trimEnd().split('\n').length <= limit);
+      assert.equal(/csv/i.test(detail), text.includes('.csv'));
+    });
+
+    itLong(`${name} states its idea first, and its claims hold without a caution`, () =>
+      inFolder(texts, async ({ call }) => {
+        const { code, stdout, stderr } = await call(['run', files[0], '--format', 'json']);
+        assert.equal(code, 0, stderr);
+        const reports = stdout
+          .trim()
+          .split('\n')
+          .map((line): ExperimentReport => JSON.parse(line));
+        assert.match(String(reports[0].answer?.text), IDEAS[name].answer);
+        assert.deepEqual(reports.flatMap(cautionsOf), []);
+        assert.deepEqual(
+          reports.flatMap(({ expectations }) => expectations.filter(({ passed }) => !passed)),
+          [],
+        );
+      }),
+    );
+
+    for (const [from, to] of Object.entries(IDEAS[name].switches)) {
+      itLong(`${name} has a failed claim with \`${to}\``, async () => {
+        assert.ok(text.includes(from));
+        const { planned, issues } = await analyzerOf(texts)(text.replace(from, to), 'file:///e.syncline');
+        assert.ok(planned, JSON.stringify(issues));
+        const { failures, expectations } = run(planned.plan.experiments[0]).report;
+        assert.deepEqual(failures, []);
+        assert.ok(expectations.some(({ passed, measured }) => passed === false && measured !== null));
+      });
+    }
+  }
+});
