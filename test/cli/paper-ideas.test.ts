@@ -21,6 +21,17 @@ describe('the starting point', () => {
   it('of each published method has an idea', () =>
     assert.deepEqual(OF_PAPERS.map(({ name }) => name).sort(), Object.keys(IDEAS).sort()));
 
+  itLong('manifold-network says if its few epochs only predict the largest class', async () => {
+    const rows = Array.from({ length: 70 }, (_, i) => `${i % 2},${i < 10 ? 'faulty' : 'good'}`);
+    const analyze = analyzerOf({ 'parts.csv': ['shift,class', ...rows].join('\n') });
+    const { planned } = await analyze(
+      readFileSync('templates/manifold-network.syncline', 'utf8'),
+      'file:///e.syncline',
+    );
+    assert.ok(planned);
+    assert.match(String(cautionsOf(run(planned.plan.experiments[0]).report)), /no better than a constant/);
+  });
+
   for (const { name, files, detail } of OF_PAPERS) {
     const texts = Object.fromEntries(files.map((file) => [file, readFileSync(`templates/${file}`, 'utf8')]));
     const text = texts[files[0]];

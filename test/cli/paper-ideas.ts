@@ -40,7 +40,7 @@ export const IDEAS: Readonly<Record<string, Idea>> = {
   },
   'label-noise': { answer: /^`sigma = 0.3` ends with the lowest sharpness/, switches: { 'sigma: sigma': 'sigma: 0' } },
   'relu-network': {
-    answer: /^The angleToTeacher falls/,
+    answer: /^The angleToTeacher ranges from 0.0\d+ with `neurons = 16`/,
     switches: { 'lambda: 0.005': 'lambda: 0', 'teacherStudent(neurons': 'teacherStudent(3' },
   },
   dadam3: {
