@@ -13,12 +13,15 @@ import type { MarkedIssue } from '../syntax/syntax-errors.ts';
 import { OPTIMIZERS } from './optimizers.ts';
 import { type ScannedArgument, type ScannedCall, scanCalls } from './scan-calls.ts';
 import { SCHEDULERS } from './schedulers.ts';
-import { numberOf, type Refusal } from './torch-class.ts';
+import type { Refusal } from './torch-class.ts';
 import { type Translation, translateCall } from './translate-call.ts';
 
 const CLASSES = { ...OPTIMIZERS, ...SCHEDULERS };
 const CLASS_NAMES = Object.keys(CLASSES);
 const ANY_CALL = new RegExp(`\\b(?:${CLASS_NAMES.join('|')})\\s*\\(|\\boptim\\.|\\.parameters\\(`);
+
+/** From `train` to its budget, on the same or a later line. The `for` of a comprehension is skipped. */
+const BUDGET = /\btrain\b[^{}]*?\b(?:for|within) +(?!(?:\w+|\([\w, ]*\)) +in\b)([^\n;}]*)/g;
 
 const COUNTS_STEPS = 'counts steps, not epochs';
 /** For Python's variable `optimizer`, which is a keyword here. */
@@ -28,6 +31,7 @@ interface Source {
   readonly text: string;
   readonly document: TextDocument;
   readonly calls: readonly ScannedCall[];
+  readonly budgets: readonly string[];
   readonly catalog: Catalog;
   readonly isDeclared: (name: string) => boolean;
 }
@@ -40,7 +44,8 @@ export function pastedCalls(document: LangiumDocument, errors: readonly Span[], 
   const names = declaredNames(bare);
   const isDeclared = (name: string): boolean =>
     names.has(name) || declarationsNamed(document.parseResult.value, name).length > 0;
-  const source = { text, document: document.textDocument, calls: scanCalls(text), catalog, isDeclared };
+  const budgets = [...bare.matchAll(BUDGET)].map(([, budget]) => budget.trim());
+  const source = { text, document: document.textDocument, calls: scanCalls(text), budgets, catalog, isDeclared };
   const found: MarkedIssue[] = [];
   for (const call of source.calls) {
     const { callee, start, end } = call;
@@ -117,8 +122,6 @@ function attachment(scheduler: ScannedCall, source: Source): Fix['insertion'] {
   return { line: line + 1, column: character + 1, text: `${optimizer.args.length > 0 ? ', ' : ''}schedule: ${name}` };
 }
 
-const LENGTH = /\b(?:for|within) +([\d_]+) +steps\b/g;
-
 function translate(name: string, call: ScannedCall, source: Source): Translation | Refusal {
   const torchClass = CLASSES[name];
   if ('refusal' in torchClass) return torchClass;
@@ -130,7 +133,7 @@ function translate(name: string, call: ScannedCall, source: Source): Translation
   const translation = translateCall(torchClass, args, {
     paramsOf: (kind) => source.catalog.find(isScheduler ? 'schedule' : 'optimizer', kind)?.params ?? {},
     lr: isScheduler ? learningRateFor(call, source) : undefined,
-    nSteps: [...source.text.matchAll(LENGTH)].reduce((most, [, steps]) => Math.max(most, numberOf(steps)), 0),
+    budgets: source.budgets,
   });
   if ('refusal' in translation)
     return { refusal: `${translation.refusal}; the closest kind is ${code(torchClass.kind)}` };

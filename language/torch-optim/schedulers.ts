@@ -60,9 +60,9 @@ export const SCHEDULERS: Readonly<Record<string, TorchClass | Refusal>> = {
   CosineAnnealingLR: {
     kind: 'cosine',
     positional: [{ name: 'T_max', to: 'steps' }, { name: 'eta_min', default: '0' }, LAST_EPOCH],
-    convert({ T_max: length, eta_min: minimum }, { lr, nSteps = 0 }) {
+    convert({ T_max: length, eta_min: minimum }, { lr, budgets = [] }) {
       const caveats = ['the rate does not rise again after `T_max`'];
-      const differs = nSteps > numberOf(length) + 1;
+      const differs = !budgets.every((budget) => endsWithin(budget, length));
       if (numberOf(minimum) === 0) return { caveats, differs };
       const relative = '`eta_min` is absolute, but `end` of `cosine` is relative to `lr`';
       if (lr === undefined) return { refusal: `${relative}, so divide it by the learning rate` };
@@ -116,4 +116,10 @@ function unusedName(...expressions: readonly string[]): string {
   let name = 'k';
   for (let suffix = 2; words.has(name); suffix++) name = `k${suffix}`;
   return name;
+}
+
+/** Whether the text shows that a training uses no rate after step `length`. */
+function endsWithin(budget: string, length: string): boolean {
+  const steps = /^(.*?) +steps$/.exec(budget)?.[1];
+  return steps !== undefined && (steps === length || numberOf(steps) <= numberOf(length) + 1);
 }

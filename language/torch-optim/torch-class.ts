@@ -25,8 +25,8 @@ export interface ConversionContext {
   readonly items: Readonly<Record<string, readonly string[] | undefined>>;
   /** For a scheduler: the learning rate of its optimizer, if the file shows it. */
   readonly lr?: string;
-  /** The most steps of a training, if the file shows them. */
-  readonly nSteps?: number;
+  /** The budget of each training of the file as written, such as `300 steps` or `n epochs`. */
+  readonly budgets?: readonly string[];
 }
 
 export interface Conversion {

@@ -27,7 +27,7 @@ export interface TranslationContext extends Omit<ConversionContext, 'items'> {
 export function translateCall(
   torchClass: TorchClass,
   args: readonly ScannedArgument[],
-  { paramsOf, lr, nSteps }: TranslationContext,
+  { paramsOf, lr, budgets }: TranslationContext,
 ): Translation | Refusal {
   const bound = bindArguments(torchClass, args.map(withOwnLiterals), paramsOf(torchClass.kind));
   if ('refusal' in bound) return bound;
@@ -47,7 +47,7 @@ export function translateCall(
       if (argument) sources.set(name, index === 0 ? argument : { ...argument, comments: [] });
     }
   }
-  const conversion = torchClass.convert?.(values, { items, nSteps, lr: lr && ownLiterals(lr) }) ?? {};
+  const conversion = torchClass.convert?.(values, { items, budgets, lr: lr && ownLiterals(lr) }) ?? {};
   if ('refusal' in conversion) return conversion;
   const { kind = torchClass.kind, caveats = [], differs } = conversion;
   const params = paramsOf(kind);

@@ -67,6 +67,21 @@ describe('a pasted scheduler', () => {
       assert.match(await afterFirstFixes(after), /^optimizer opt = adam\(lr: 0.01, schedule: s\)\nlet s = stepDecay/);
   });
 
+  for (const [length, budget, isAttached] of [
+    ['10', '11 steps', true],
+    ['10', 'n steps', false],
+    ['10', '30 epochs', false],
+    ['n', 'n steps', true],
+    ['n', '2 * n steps', false],
+  ] as const) {
+    it(`${isAttached ? 'attaches' : 'does not attach'} a cosine of ${length} steps to a training of ${budget}`, async () => {
+      const text = pasted(`CosineAnnealingLR(opt, ${length})`).replace('30 steps', budget);
+      const offered = await offeredFor(`let n = 30\n${text}`);
+      const fixed = offered.find(({ after }) => after.includes('cosine(')) ?? assert.fail();
+      assert.equal(fixed.after.includes('schedule: s'), isAttached);
+    });
+  }
+
   for (const scheduler of ['OneCycleLR(opt, 0.1, 30)', 'CosineAnnealingLR(opt, 10, 0.001)']) {
     it(`keeps a warning if it would train differently: ${scheduler}`, async () =>
       assert.match(await messagesOf(await afterFirstFixes(pasted(scheduler))), /nothing uses `s`/));
