@@ -4,6 +4,7 @@
  */
 import type { CableSpeed, NetworkPicture } from '../../runtime/api/network-picture.ts';
 import { homesOf, neighboursOf } from '../../runtime/charts/network/layout/graph.ts';
+import { shortNameOf } from './describe.ts';
 import type { Frame } from './frame.ts';
 
 /** The network as it is drawn. Ranks come first, also closed nodes among them. */
@@ -66,10 +67,10 @@ export function closeNodes(
   for (const [place, own] of members.entries()) for (const vertex of own) placeOf[vertex] = place;
   const cables = drawnCables(picture, placeOf, [nDrawnRanks, members.length - nDrawnRanks]);
   const nameOfPlace = (own: readonly number[], place: number): string =>
-    own.length === 1 ? picture.names![own[0]] : place < nDrawnRanks ? `node ${nodeOf[place]}` : '';
+    own.length === 1 ? shortNameOf(picture, own[0]) : place < nDrawnRanks ? `node ${nodeOf[place]}` : '';
   return {
     ...cables,
-    picture: { ...cables.picture, ...(picture.names && { names: members.map(nameOfPlace) }) },
+    picture: { ...cables.picture, names: members.map(nameOfPlace) },
     members,
     labels: members.map((own, place) => {
       if (place >= nDrawnRanks) return own.length > 1 ? `${own.length}×` : String(own[0]);

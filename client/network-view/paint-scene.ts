@@ -8,6 +8,7 @@ import type { Theme } from '../webview/theme.ts';
 import { addCable } from './add-cable.ts';
 import { type Brush, isNode, NODE_RADIUS, RANK_RADIUS } from './brush.ts';
 import { idleColour, jobColour, speedColour } from './colours.ts';
+import { shortNameOf } from './describe.ts';
 import type { Frame } from './frame.ts';
 import { paintChunks, paintFinished, paintSharing, paintWays } from './paint-step.ts';
 import { cablesAt, type Hit, type Scene, SWITCH_RADIUS } from './scene.ts';
@@ -175,7 +176,7 @@ const labelFont = (theme: Theme, k: number): string => `${Math.min(13 / k, 0.3)}
 
 /** The name beside a vertex, with its center and its width in the current font. */
 function labelOf(context: CanvasRenderingContext2D, { picture, points, sides }: Scene, vertex: number, k: number) {
-  const text = picture.names?.[vertex];
+  const text = shortNameOf(picture, vertex);
   if (!text || text === `rank ${vertex}` || (!sides[vertex] && k < MIN_ZOOM.allNames)) return undefined;
   const [across, down] = sides[vertex] ?? [0, 1];
   const [x, y] = points[vertex];

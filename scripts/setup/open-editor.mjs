@@ -5,8 +5,8 @@ import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { findVsCode, launchCommand } from './find-vscode.mjs';
 import { installFolder } from './install-folder.mjs';
+import { TOUR } from './tour-file.mjs';
 
-const EXAMPLE = 'examples/getting-started.syncline';
 const USAGE = `Usage: npm run editor [-- --browser]
 Opens an example in VS Code, or serves the playground. SYNCLINE_VSCODE names the command of VS Code.`;
 
@@ -27,12 +27,12 @@ function openVsCode() {
     '--new-window',
     `--extensionDevelopmentPath=${path.resolve()}`,
     path.resolve('examples'),
-    path.resolve(EXAMPLE),
+    path.resolve(TOUR),
   ];
   const isOpen = spawnSync(...launchCommand(program, args)).status === 0;
   console.log(
     isOpen
-      ? `Opened ${EXAMPLE} in VS Code. Trust the folder, and click Run above the experiment. README.md lists all examples.`
+      ? `Opened ${TOUR} in VS Code. Trust the folder, and click Run above an experiment. README.md lists all examples.`
       : `${program} did not start. Using the playground instead.`,
   );
   return isOpen;

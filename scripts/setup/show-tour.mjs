@@ -1,8 +1,8 @@
 // Prints the source and the results of each experiment of the tour, with the built command line.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { TOUR } from './tour-file.mjs';
 
-const TOUR = 'examples/tour.syncline';
 /** An experiment with the declarations and comments above it. */
 const PART = /.*?^experiment (\w+).*?^\}/gms;
 
