@@ -31,7 +31,7 @@ describe('a comparison over seeds', () => {
     assert.equal(close.passed, true);
     assert.match(close.detail, /; difference -0\.000\d+ ± 0\.000\d+ over 10 seeds, within the noise$/);
     assert.match(clear.detail, /; difference \S+ ± \S+ over 10 seeds$/);
-    assert.match(ratio.detail, /^at the only point; ± \S+ over 10 seeds$/);
+    assert.match(ratio.detail, /^in this experiment; ± \S+ over 10 seeds$/);
     assert.equal(median.difference, undefined);
     assert.deepEqual(readReport(JSON.parse(JSON.stringify(report)))?.expectations, report.expectations);
   });

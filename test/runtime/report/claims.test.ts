@@ -55,7 +55,7 @@ describe('claims', () => {
     ]);
     assert.deepEqual(verdict(claim(binary(speedup, '>=', literal(2)), null, linear)), [false, 1, 'at size = 1 MiB']);
     const both = at(time, { alg: literal('a'), size: literal(MiB) });
-    assert.deepEqual(verdict(claim(binary(both, '==', literal(1)), null, linear)), [true, 1, 'at the only point']);
+    assert.deepEqual(verdict(claim(binary(both, '==', literal(1)), null, linear)), [true, 1, 'in this experiment']);
   });
 
   it('compare distances relative to the values', () => {

@@ -70,7 +70,7 @@ describe('functions over an axis', () => {
     assert.deepEqual(verdictOf(binary(fold('max', fold('max', time, 'size'), 'alg'), '<', literal(50)), byFactor), [
       true,
       40,
-      'at the only point',
+      'in this experiment',
     ]);
   });
 });
