@@ -8,8 +8,17 @@ import { createReport } from '../../runtime/report/create-report.ts';
 import { analyzedExample } from '../examples/analyzed-example.ts';
 import { itLong, sampleGenerated } from '../size.ts';
 import { codeHash, expectationsOf, FIRST_TEST_SEED, isLong, locate, withoutSpaces } from './experiments.ts';
+import { methodsTable, overviewTable } from './overview.ts';
 import { claimsOf, galleryFiles } from './page.ts';
-import { compareGains, type ExperimentName, type Paper, UNTESTABLE, UNTESTED } from './paper.ts';
+import {
+  type Claim,
+  compareGains,
+  type ExperimentName,
+  holdsIf,
+  type Paper,
+  publishedIn,
+  UNTESTABLE,
+} from './paper.ts';
 import { PAPERS } from './papers/index.ts';
 import { readRuns, runsOf, type StoredRuns } from './stored-runs.ts';
 
@@ -44,17 +53,33 @@ describe('the gallery', () => {
     assert.equal(compareGains([1.7, 3.4], [2, 3]).text, 'not reproduced');
   });
 
+  it('counts the tested claims of a paper apart from our controls, in both tables', () => {
+    const result = { claim: 'a claim', ours: '1', experiments: ['one'] };
+    const published = { ...result, source: 'abstract', paper: '1' } as const;
+    const claims: readonly Claim[] = [
+      { ...published, isMain: true, verdict: holdsIf(true) },
+      { ...published, verdict: holdsIf(false) },
+      { ...published, experiments: [], verdict: UNTESTABLE },
+      ...[true, false, false].map((holds): Claim => ({ ...result, source: 'control', verdict: holdsIf(holds) })),
+    ];
+    const judged = [{ paper: PAPERS[0], claims }];
+    assert.match(overviewTable(judged), /\| 1\/2 \| 2\/3 \|/);
+    assert.match(methodsTable(judged, 'page.md'), /\| \[1\/2\]\S+ \| 2\/3 \|/);
+  });
+
   for (const paper of PAPERS) {
     it(`${paper.example}: names only experiments and \`expect\` lines that exist`, () => {
       for (const { claim, experiments, verdict } of claimsOf(paper)) {
-        assert.equal(experiments.length === 0, verdict === UNTESTABLE || verdict === UNTESTED, claim);
+        assert.equal(experiments.length === 0, verdict === UNTESTABLE, claim);
         const lines = experiments.flatMap((name) => expectationsOf(locate(paper, name)));
         for (const line of verdict.expectations) assert.ok(lines.includes(withoutSpaces(line)), `expect ${line}`);
       }
     });
 
     it(`${paper.example}: has short claims`, () => {
-      for (const cell of claimsOf(paper).flatMap((claim) => [claim.claim, claim.paper, claim.ours]))
+      const claims = claimsOf(paper);
+      const values = publishedIn(claims).map((claim) => claim.paper);
+      for (const cell of [...values, ...claims.flatMap((claim) => [claim.claim, claim.ours])])
         assert.ok(cell.split(' ').filter((word) => /\w/.test(word)).length <= MAX_WORDS_PER_CELL, cell);
     });
 

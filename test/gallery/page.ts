@@ -1,11 +1,12 @@
 /** The sections and figures of the gallery, computed from the stored runs. */
 import { readFileSync } from 'node:fs';
 import { withTables } from '../../cli/reference/formats-page.ts';
+import { markdownTable } from '../../runtime/base/text/markdown-text.ts';
 import { chartSvg } from '../../runtime/charts/files/chart-svg.ts';
 import { locate } from './experiments.ts';
 import { link } from './format.ts';
 import { methodsTable, overviewTable } from './overview.ts';
-import type { Claim, ExperimentName, Paper } from './paper.ts';
+import { type Claim, controlsIn, type ExperimentName, type Paper, publishedIn } from './paper.ts';
 import { PAPERS } from './papers/index.ts';
 import { FOLDER, type PaperRuns, readRuns, storedChart, valuesIn } from './stored-runs.ts';
 
@@ -13,7 +14,7 @@ export const GALLERY = 'docs/evidence/gallery.md';
 
 /** cm */
 const FIGURE_WIDTH = 15;
-const HEAD = ['claim', 'paper', 'ours', 'experiment', 'verdict'];
+const RESULT_TITLES = ['ours', 'experiment', 'verdict'];
 
 /** The text of the page, of each figure and of the README, by path. */
 export function galleryFiles(): ReadonlyMap<string, string> {
@@ -38,12 +39,16 @@ export const claimsOf = (paper: Paper, runs: PaperRuns = readRuns(paper)): reado
 function sectionOf(paper: Paper): string {
   const { method, example, venue, setting, limits, checks } = paper;
   const notes = paper.notes?.(valuesIn(readRuns(paper))) ?? [];
-  const rows = [HEAD, HEAD.map(() => '---'), ...claimsOf(paper).map((claim) => rowOf(paper, claim))];
+  const claims = claimsOf(paper);
+  const published = publishedIn(claims).map((one) => [one.claim, one.source, one.paper, ...resultCells(paper, one)]);
+  const controls = controlsIn(claims).map((one) => [one.claim, ...resultCells(paper, one)]);
   return [
     `## ${method}`,
     `${venue}; ${link('example', example)}, [stored runs](gallery/${example}.json). ${setting} The figure is from ${linkTo(paper, paper.figure.experiment)}.`,
     imageOf(paper),
-    rows.map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
+    markdownTable(['claim', 'source', 'paper', ...RESULT_TITLES], published),
+    ...(controls.length > 0 ? ['### Our controls', markdownTable(['control', ...RESULT_TITLES], controls)] : []),
+    '### Limits and checks',
     [...notes, ...limits, ...(checks ? [`**Checks.** ${checks}`] : [])].map((text) => `- ${text}`).join('\n'),
   ].join('\n\n');
 }
@@ -53,7 +58,7 @@ function linkTo(paper: Paper, name: ExperimentName): string {
   return `[${experiment}](../../examples/${file})`;
 }
 
-function rowOf(paper: Paper, claim: Claim): readonly string[] {
+function resultCells(paper: Paper, claim: Claim): readonly string[] {
   const links = claim.experiments.map((name) => linkTo(paper, name));
-  return [claim.claim, claim.paper, claim.ours, links.join(', '), `**${claim.verdict.text}**`];
+  return [claim.ours, links.join(', '), `**${claim.verdict.text}**`];
 }

@@ -21,7 +21,7 @@ export interface Paper {
   /** Names in `templates/list.json`. */
   readonly templates: readonly string[];
   /** Where our implementation comes from. A rule that was recalled or derived is a reconstruction. */
-  readonly rule: { readonly source: 'paper' | "authors' program" | 'reconstruction'; readonly detail?: string };
+  readonly rule: { readonly source: RuleSource; readonly detail?: string };
   /** The columns to store, for each experiment whose numbers or chart the gallery shows. */
   readonly quoted: Readonly<Record<ExperimentName, readonly string[]>>;
   /** `chart` is an index into the charts of a quoted experiment, by default 0. */
@@ -37,12 +37,33 @@ export interface Paper {
   readonly checks?: string;
 }
 
-export interface Claim {
-  readonly claim: string;
+type RuleSource =
+  'paper' | "authors' program" | "paper and authors' program" | 'independent programs' | 'reconstruction';
+
+export type Claim = PublishedClaim | Control;
+
+export interface PublishedClaim extends Result {
+  /** Where the claim was read. A poster includes the authors' slides and figures. */
+  readonly source: 'abstract' | 'poster' | 'text' | 'program';
   /** One claim of each paper stands in the overview. */
   readonly isMain?: true;
   /** The paper's value. */
   readonly paper: string;
+}
+
+/** A statement that is ours, or only recalled. It does not count for or against the paper. */
+export interface Control extends Result {
+  readonly source: 'control';
+}
+
+export const publishedIn = (claims: readonly Claim[]): readonly PublishedClaim[] =>
+  claims.filter((claim) => claim.source !== 'control');
+
+export const controlsIn = (claims: readonly Claim[]): readonly Control[] =>
+  claims.filter((claim) => claim.source === 'control');
+
+interface Result {
+  readonly claim: string;
   /** Our value, or why there is none. */
   readonly ours: string;
   readonly experiments: readonly ExperimentName[];
@@ -56,7 +77,6 @@ export interface Verdict {
     | 'counterexample'
     | 'not reproduced'
     | 'not reproduced at our size'
-    | 'not tested'
     | 'cannot be tested here';
   /** The `expect` lines of the claim's experiments that decide it, without the keyword. */
   readonly expectations: readonly string[];
@@ -96,7 +116,5 @@ export function compareGains(ours: readonly number[], published: readonly number
     ? { text: 'holds, but ours is higher', expectations: [] }
     : holdsIf(isReached, notReproduced());
 }
-
-export const UNTESTED: Verdict = { text: 'not tested', expectations: [] };
 
 export const UNTESTABLE: Verdict = { text: 'cannot be tested here', expectations: [] };

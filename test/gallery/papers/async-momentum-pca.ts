@@ -33,6 +33,7 @@ export const asyncMomentumPca: Paper = {
       {
         claim: 'At equal step sizes, the speedup is linear up to the tolerable delay.',
         isMain: true,
+        source: 'poster',
         paper: 'n with n workers',
         ours: `${speedup(0.7, 100)} with 100 (momentum 0.7), ${speedup(0.9, 25)} with 25 (0.9); one worker gains ${largerSteps} from 4 times the step size`,
         experiments: ['speedup', 'stepSize'],
@@ -40,7 +41,8 @@ export const asyncMomentumPca: Paper = {
       },
       {
         claim: 'The tolerable delay falls as momentum rises from 0.7 to 0.95.',
-        paper: 'recalled: about 120, 80, 60, 30, 10',
+        source: 'poster',
+        paper: 'theorem; as recalled, delays of about 120, 80, 60, 30, 10',
         ours: `${limits} without noise`,
         experiments: ['threshold', 'flip'],
         verdict: confirmedBy(
@@ -51,6 +53,7 @@ export const asyncMomentumPca: Paper = {
       },
       {
         claim: 'The best momentum falls with the delay.',
+        source: 'poster',
         paper: 'on CIFAR-100',
         ours: `CNN loss at 0.95 and 0.5: ${loss(0, 0.95)} and ${loss(0, 0.5)}; with a delay of 16: ${loss(16, 0.95)} and ${loss(16, 0.5)}`,
         experiments: ['papers/momentum:delays'],
@@ -61,6 +64,7 @@ export const asyncMomentumPca: Paper = {
       },
       {
         claim: 'This extends to random delays.',
+        source: 'poster',
         paper: 'a remark',
         ours: 'stable where the mean dynamics predict it',
         experiments: ['memoryless'],
@@ -71,6 +75,7 @@ export const asyncMomentumPca: Paper = {
       },
       {
         claim: 'Small steps follow a differential equation.',
+        source: 'poster',
         paper: 'theorem',
         ours: `half the step size divides the distance by ${range(at('equation', 'again'), 2)}`,
         experiments: ['equation'],
@@ -78,6 +83,7 @@ export const asyncMomentumPca: Paper = {
       },
       {
         claim: 'Around the optimum, the iterate is an Ornstein-Uhlenbeck process.',
+        source: 'poster',
         paper: 'theorem',
         ours: 'the variance agrees within 5 % plus the noise',
         experiments: ['diffusion'],
@@ -85,6 +91,7 @@ export const asyncMomentumPca: Paper = {
       },
       {
         claim: 'The same process describes the escape from a saddle.',
+        source: 'poster',
         paper: 'theorem',
         ours: `${spread(0.5)} (momentum 0.5) and ${spread(0.9)} (0.9) times the predicted variance`,
         experiments: ['saddle'],
@@ -92,6 +99,7 @@ export const asyncMomentumPca: Paper = {
       },
       {
         claim: 'The steps to a target error follow the stated complexity.',
+        source: 'poster',
         paper: `theorem; we derive ${exact(hardest('predicted'), 0)} steps for our hardest case, and an exponent of -0.75 per worker`,
         ours: `${estimate(hardest('steps'), 0)} steps; all six cases are within 20 %. The exponent, ${exponent(1)} and ${exponent(2)} for two eigengaps, is partly an input`,
         experiments: ['complexity'],

@@ -42,6 +42,7 @@ export const bgmd: Paper = {
       {
         claim: 'Training survives 40 % corrupted workers, where SGD fails.',
         isMain: true,
+        source: 'poster',
         paper: 'accuracy 88.3 % under noise, 85.7 % under bit flips',
         ours: `${percent(accuracy('perWorker20'))} and ${percent(accuracy('perWorker', 'bitFlip(5)'))}, with a memory per worker`,
         experiments: ['papers/robust:attacks'],
@@ -52,6 +53,7 @@ export const bgmd: Paper = {
       },
       {
         claim: 'The printed rule, with one memory, is robust too.',
+        source: 'poster',
         paper: 'theorem',
         ours: `${percent(accuracy('published20'))} under noise; on the quadratic, it fails at 5 % bit flips`,
         experiments: ['papers/robust:attacks', 'breakdown'],
@@ -62,6 +64,7 @@ export const bgmd: Paper = {
       },
       {
         claim: 'Blocks are at least as accurate as the full median.',
+        source: 'poster',
         paper: 'full median: 83.9 and 85.6 %',
         ours: `full median: ${percent(accuracy('full'))} and ${percent(accuracy('full', 'bitFlip(5)'))}`,
         experiments: ['papers/robust:attacks'],
@@ -69,6 +72,7 @@ export const bgmd: Paper = {
       },
       {
         claim: 'A step is much cheaper than with the full median.',
+        source: 'abstract',
         paper: 'blocks of 10 %',
         ours: `${estimate(saving, 1)} times fewer operations under bit flips (200 steps, 3 seeds)`,
         experiments: ['papers/robust-cost:cost'],
@@ -76,13 +80,14 @@ export const bgmd: Paper = {
       },
       {
         claim: 'Blocks beat the coordinate-wise median in time, on an easy task.',
-        paper: 'no value',
+        source: 'control',
         ours: `${micros('blockMedian')} µs against ${micros('coordinateMedian')} µs; full median: ${micros('fullMedian')} µs`,
         experiments: ['survival'],
         verdict: notAtOurSize('wallClock[rule: coordinateMedian] < wallClock[rule: blockMedian] significantly'),
       },
       {
         claim: 'They are more accurate than the coordinate-wise median under bit flips.',
+        source: 'poster',
         paper: 'from its accuracies, we derive 3.3 percentage points',
         ours: `by ${lead('bitFlip(5)')} on digits`,
         experiments: ['papers/robust-digits:medians'],
@@ -90,6 +95,7 @@ export const bgmd: Paper = {
       },
       {
         claim: 'They are far more accurate than it under noise.',
+        source: 'poster',
         paper: 'from its accuracies, we derive 47 percentage points',
         ours: `by ${lead('additive')} on digits`,
         experiments: ['papers/robust-digits:medians'],
@@ -97,6 +103,7 @@ export const bgmd: Paper = {
       },
       {
         claim: 'Under bit flips, the breakdown point is one half, with a robust memory.',
+        source: 'abstract',
         paper: 'theorem',
         ours: `remaining loss at 45 % corruption (threshold: 10 %), by memory: own ${remaining(at, 'ownMemory')} %, median ${remaining(at, 'medianMemory')} %; full median ${remaining(at, 'noBlocks')} %`,
         experiments: ['breakdown'],
@@ -104,6 +111,7 @@ export const bgmd: Paper = {
       },
       {
         claim: 'It converges under any attack of less than half of the workers.',
+        source: 'poster',
         paper: 'theorem',
         ours: `one worker of 20 chooses the block, and ${exact(inPercent(at('decoy', 'remaining', { rule: 'ownMemory' })), 0)} % of the loss remains with every memory`,
         experiments: ['decoy'],
@@ -111,6 +119,7 @@ export const bgmd: Paper = {
       },
       {
         claim: "It converges like the full median, at the theorem's step size.",
+        source: 'abstract',
         paper: 'the same order',
         ours: `${steps(at, 'steps', 0.1)} steps against ${steps(at, 'steps', 1)}, at 0, 20, 40 % corruption`,
         experiments: ['rate'],

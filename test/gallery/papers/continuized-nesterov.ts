@@ -8,7 +8,7 @@ export const continuizedNesterov: Paper = {
   venue: 'NeurIPS 2021',
   purpose: 'asynchronous acceleration',
   templates: ['continuized'],
-  rule: { source: 'reconstruction', detail: 'from the recalled process' },
+  rule: { source: 'independent programs', detail: 'the bounds and the multiplicative regime are recalled or derived' },
   quoted: { acceleration: ['loss', 'needed'], 'gossip-on-topologies:courses': ['relativeError'] },
   figure: { experiment: 'acceleration', chart: 1 },
   setting: `A quadratic in 20 dimensions; 15 to 60 seeds. ${link('A ring of 32 workers', 'gossip-on-topologies')}; 8 seeds.`,
@@ -23,6 +23,7 @@ export const continuizedNesterov: Paper = {
       {
         claim: 'Exactly computed steps at random times accelerate gradient descent.',
         isMain: true,
+        source: 'abstract',
         paper: 'theorem',
         ours: `${ratio(needed('sgd(lr: 1)'), needed('continuizedNesterov'), 1)} times fewer gradients; Nesterov's method: ${speedup(nesterov)}`,
         experiments: ['acceleration'],
@@ -30,6 +31,7 @@ export const continuizedNesterov: Paper = {
       },
       {
         claim: "They reach Nesterov's rates.",
+        source: 'abstract',
         paper: 'theorem',
         ours: `log10 of the final loss: ${estimate(loss('continuizedNesterov'), 1)}; Nesterov ${exact(loss(nesterov), 1)}, gradient descent ${exact(loss('sgd(lr: 1)'), 1)}`,
         experiments: ['acceleration', 'guarantees'],
@@ -37,8 +39,9 @@ export const continuizedNesterov: Paper = {
       },
       {
         claim: 'This extends to additive and multiplicative noise.',
-        paper: 'two bounds',
-        ours: 'the means stay below both',
+        source: 'abstract',
+        paper: 'theorem',
+        ours: 'the means stay below a recalled and a derived bound',
         experiments: ['noise', 'multiplicative'],
         verdict: confirmedBy(
           'loss < noiseFloor',
@@ -47,6 +50,7 @@ export const continuizedNesterov: Paper = {
       },
       {
         claim: 'They accelerate asynchronous gossip.',
+        source: 'abstract',
         paper: 'theorem',
         ours: `log10 of the error: ${error('continuizedGossip')} against ${error('randomizedGossip')}`,
         experiments: ['gossip-on-topologies:courses'],
@@ -57,9 +61,10 @@ export const continuizedNesterov: Paper = {
     ];
   },
   limits: [
-    'All methods have the step size 1 / L of the theorems. With its best step size, gradient descent needs about half as many gradients.',
+    'In the convex regime, our step of z uses the time of the current jump, and RHGD the previous one. Which one the paper prints is not verified.',
+    'All methods have the step size 1 / L, as in an independent program. With its best step size, gradient descent needs about half as many gradients.',
     "The gossip experiments have 16 to 80 workers; large networks are not tested. Beyond 512, you must supply the graph's spectral constants.",
   ],
   checks:
-    'NumPy needs exactly as many gradients with both baselines, and agrees with the continuized method within 3 % (2.2 standard errors).',
+    'NumPy needs exactly as many gradients with both baselines, and agrees with the continuized method within 3 % (2.2 standard errors). With the same event times, QiangFu09/RHGD gives the same strongly convex losses within 2e-15, and the constants and mixing of AdelNabli/ACiD give the same gossip errors within 2e-10.',
 };

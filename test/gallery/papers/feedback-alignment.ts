@@ -11,7 +11,7 @@ export const feedbackAlignment: Paper = {
   rule: { source: "authors' program" },
   quoted: { alignment: ['alignment'], 'papers/feedback:alignment': ['testAccuracy', 'alignment'] },
   figure: { experiment: 'alignment' },
-  setting: `Linear networks on 8 orthonormal samples; 4 seeds. ${link('1,000 hidden neurons', 'papers/feedback')} on 8,000 MNIST images of 14 x 14 pixels; 5 seeds. Paper: 28 x 28 pixels.`,
+  setting: `Linear networks on 8 orthonormal samples; 4 seeds. ${link('1,000 hidden neurons', 'papers/feedback')} on 8,000 MNIST images of 14 x 14 pixels; 5 seeds.`,
   claims(at) {
     const linear = (decay: number): string => estimate(at('alignment', 'alignment', { decay, width: 1600 }), 2);
     const alignment = (rule: string): string => estimate(at('papers/feedback:alignment', 'alignment', { rule }), 2);
@@ -20,6 +20,7 @@ export const feedbackAlignment: Paper = {
       {
         claim: 'The weights align only with regularization.',
         isMain: true,
+        source: 'abstract',
         paper: 'theorem',
         ours: `cosine at width 1,600: ${linear(0.3)} with weight decay, ${linear(0)} without`,
         experiments: ['alignment'],
@@ -27,7 +28,8 @@ export const feedbackAlignment: Paper = {
       },
       {
         claim: 'In wide two-layer networks, the error falls exponentially.',
-        paper: 'theorem; for our problem, we derive a factor of at most 0.998 per step',
+        source: 'abstract',
+        paper: 'theorem; from its recalled bound, we derive a factor of at most 0.998 per step',
         ours: 'below 0.995',
         experiments: ['rate'],
         verdict: confirmedBy(
@@ -36,8 +38,8 @@ export const feedbackAlignment: Paper = {
         ),
       },
       {
-        claim: 'Networks learn and align on MNIST too.',
-        paper: 'experiments',
+        claim: 'Networks learn and align on MNIST.',
+        source: 'control',
         ours: `accuracy ${accuracy('randomFeedback')}, with backpropagation ${accuracy('backpropagation')}; cosine ${alignment('withDecay')} with decay, ${alignment('randomFeedback')} without`,
         experiments: ['papers/feedback:alignment'],
         verdict: confirmedBy(

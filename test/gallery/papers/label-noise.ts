@@ -8,7 +8,10 @@ export const labelNoise: Paper = {
   venue: 'NeurIPS 2021',
   purpose: 'finding flat minima',
   templates: ['label-noise'],
-  rule: { source: 'reconstruction', detail: 'from the recalled update' },
+  rule: {
+    source: "paper and authors' program",
+    detail: 'the predictions for momentum, classes and covariance are recalled or derived',
+  },
   quoted: {
     flattest: ['sharpness'],
     covariance: ['tailMean', 'theory'],
@@ -26,6 +29,7 @@ export const labelNoise: Paper = {
       {
         claim: 'Label noise drives SGD to flat minima, at the predicted rate.',
         isMain: true,
+        source: 'abstract',
         paper: 'theorem; we derive a lowest sharpness of 2',
         ours: `sharpness ${estimate(at('flattest', 'sharpness', { sigma: 0.3 }), 2)}`,
         experiments: ['flattest', 'largeSteps'],
@@ -36,6 +40,7 @@ export const labelNoise: Paper = {
       },
       {
         claim: 'Step size, noise and batch size set the strength.',
+        source: 'text',
         paper: 'lr sigma^2 / B',
         ours: `drift within 3 % of the prediction`,
         experiments: ['batches'],
@@ -43,6 +48,7 @@ export const labelNoise: Paper = {
       },
       {
         claim: 'Large steps penalize large eigenvalues more.',
+        source: 'abstract',
         paper: 'theorem; we derive up to 3.8 times the drift, at our steps',
         ours: `within 3 %`,
         experiments: ['largeSteps'],
@@ -50,6 +56,7 @@ export const labelNoise: Paper = {
       },
       {
         claim: 'This extends to momentum.',
+        source: 'abstract',
         paper: 'theorem',
         ours: `within 4 %`,
         experiments: ['heavyBall'],
@@ -57,6 +64,7 @@ export const labelNoise: Paper = {
       },
       {
         claim: 'It extends to classification losses.',
+        source: 'abstract',
         paper: 'theorem',
         ours: `${drift(0.1)} and ${drift(0.3)} times the predicted drift, with small and large steps; none with smoothed labels`,
         experiments: ['classification'],
@@ -67,6 +75,7 @@ export const labelNoise: Paper = {
       },
       {
         claim: 'It extends to a general noise covariance.',
+        source: 'abstract',
         paper: `theorem; we derive stationary points at ${ends('theory', exact)}, for our three correlations`,
         ours: `${ends('tailMean', estimate)}; the flattest minimum is at 0`,
         experiments: ['covariance'],
@@ -74,7 +83,8 @@ export const labelNoise: Paper = {
       },
       {
         claim: 'It escapes a minimum that generalizes badly.',
-        paper: 'figures',
+        source: 'text',
+        paper: 'from a test accuracy of 48 % to within 1 % of its baseline',
         ours: `accuracy rises by ${gain(0.2)} percentage points; without noise, by ${gain(0)}`,
         experiments: ['papers/noise:escape'],
         verdict: confirmedBy('gain > 0.01 significantly where share == 20% and n > 1'),
@@ -84,8 +94,8 @@ export const labelNoise: Paper = {
   limits: [
     "The gain of the escape is small, and is not tested at the paper's size.",
     'The trace of the Hessian is computed only where it has a closed form.',
-    "We derived the formulas for classification and correlated noise, and did not compare them with the paper's text.",
+    "The formulas for momentum, classification and correlated noise are recalled or derived, and were not compared with the paper's text.",
   ],
   checks:
-    "`test/torch/papers/check_label_noise.py` derives the predictions for correlated noise and classification from a Lyapunov equation and from the regularizer's gradient. They equal the example's closed forms within 0.01 %.",
+    "`test/torch/papers/check_label_noise.py` derives the predictions for correlated noise and classification from a Lyapunov equation and from the regularizer's gradient. They equal the example's closed forms within 0.01 %. With the same labels, the authors' program (adamian98/LabelNoiseFlatMinimizers) gives the same losses within 3e-16.",
 };

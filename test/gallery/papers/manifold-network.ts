@@ -31,6 +31,7 @@ export const manifoldNetwork: Paper = {
       {
         claim: 'Closed-form layers learn in a few iterations.',
         isMain: true,
+        source: 'abstract',
         paper: 'a few iterations',
         ours: `${exact(steps('manifold network'), 0)} for an accuracy of 75 %; on MNIST, ${percent(closedForm)} after three`,
         experiments: ['papers/manifold-tuning:iterations', 'papers/manifold:formulas'],
@@ -41,6 +42,7 @@ export const manifoldNetwork: Paper = {
       },
       {
         claim: 'Gradient descent needs thousands.',
+        source: 'abstract',
         paper: 'thousands',
         ours: `${estimate(steps('gradient descent'), 0)} full-batch steps for 75 %`,
         experiments: ['papers/manifold-tuning:iterations'],
@@ -48,14 +50,14 @@ export const manifoldNetwork: Paper = {
       },
       {
         claim: 'It learns sooner than mini-batch Adam, at equal work.',
-        paper: 'faster convergence',
+        source: 'control',
         ours: `${after('manifold network', 41e6)} against ${after('mini-batch Adam', 41e6)}, at the operations of one iteration`,
         experiments: ['work'],
         verdict: confirmedBy('lead > 0 significantly where rule == batchAdam and budget < 100 MFLOPs'),
       },
       {
         claim: 'It stays clearly ahead of both baselines, at equal work.',
-        paper: 'higher accuracy',
+        source: 'control',
         ours: `four iterations: ${after('manifold network', 164e6)}; Adam: ${after('mini-batch Adam', 164e6)}; ridge regression: ${after('ridge regression', 164e6)}, with under 2 % of the operations`,
         experiments: ['work'],
         verdict: notAtOurSize(
@@ -65,14 +67,15 @@ export const manifoldNetwork: Paper = {
       },
       {
         claim: 'The decision layer on the Stiefel manifold fits the data and labels.',
+        source: 'abstract',
         paper: 'closed form',
         ours: `accuracy above 99 % on Gaussian blobs; on digits, ${lastLayer('manifold')} % against ${lastLayer('ridge')} % for ridge regression (one seed, default regularization)`,
         experiments: ['withoutHiddenLayers'],
         verdict: confirmedBy('testAccuracy > 0.99 where task == flat'),
       },
       {
-        claim: 'On MNIST, it is more accurate than its baselines.',
-        paper: 'higher accuracy',
+        claim: 'On MNIST, it is more accurate than our baselines.',
+        source: 'control',
         ours: `ridge regression: ${percent(accuracy('linear', 'ridge'))}; three epochs of mini-batch Adam: ${percent(adam)}`,
         experiments: ['papers/manifold:formulas', 'papers/manifold:batches'],
         verdict: holdsIf(meanOf(closedForm) > meanOf(adam)),
@@ -80,8 +83,8 @@ export const manifoldNetwork: Paper = {
     ];
   },
   limits: [
-    "The paper's faces, shapes and training times are not tested.",
-    "[The reference](../reference/optimizer/manifoldNetwork.md) lists where the authors' program differs from their paper.",
+    "The paper's tables were not available, and the baselines are ours. The faces and waveforms of the authors' program are not tested.",
+    "[The reference](../reference/optimizer/manifoldNetwork.md) lists where the authors' program differs from ours.",
     'Operations are counted by formulas in the example. One percentage point is two of the 200 test digits.',
     'Each method of the figure has the best of 16 settings. Adam trains the same sigmoid network; its rate and batch size are tuned together, at the middle budget only. Gradient descent has the best of five rates.',
   ],

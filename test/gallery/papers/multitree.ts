@@ -70,6 +70,7 @@ export const multitree: Paper = {
     return [
       {
         claim: 'Trees use the links that a ring leaves idle, on several networks and at many sizes.',
+        source: 'abstract',
         paper: 'a ring uses 25 % of a torus',
         ours: `${busy('multitree')} against ${busy('ring')} %, but the 2D ring uses ${busy('ring2d')} %; ${exact(first('overRing', 'multitree'), 1)} times as fast as the ring, with an interface per link`,
         experiments: ['torus', 'meshes', 'multitree-paper:switches'],
@@ -81,6 +82,7 @@ export const multitree: Paper = {
       },
       {
         claim: 'Scheduling in the interface saves time by avoiding contention.',
+        source: 'abstract',
         paper: 'a gain',
         ours: `speedup at 6 MiB: ${part('+ scheduling')} with it, ${part('trees')} without`,
         experiments: ['papers/multitree:codesign'],
@@ -88,6 +90,7 @@ export const multitree: Paper = {
       },
       {
         claim: 'Message-based flow control suits large gradients.',
+        source: 'abstract',
         paper: `6 % faster; in the authors' simulator, ${Math.min(...gains)} to ${Math.max(...gains)} % at smaller sizes`,
         ours: `${(100 * (flowControl - 1)).toFixed(0)} % faster; speedup at 6 MiB: ${part('+ flow control')} with it, ${part('+ scheduling')} without`,
         experiments: ['papers/multitree:codesign'],
@@ -95,6 +98,7 @@ export const multitree: Paper = {
       },
       {
         claim: 'All-reduce speedup over a ring and a 2D ring, with packets.',
+        source: 'program',
         paper: '2.2 and 1.51',
         ours: both(packets, 2),
         experiments: ['papers/multitree:gradients'],
@@ -103,6 +107,7 @@ export const multitree: Paper = {
       {
         claim: 'All-reduce speedup over a ring and a 2D ring, with messages.',
         isMain: true,
+        source: 'abstract',
         paper: '2.3 and 1.56',
         ours: `${both(messages, 2)}; the excess is [mostly unexplained](multitree.md#the-multitree-paper)`,
         experiments: ['papers/multitree:gradients'],
@@ -110,14 +115,15 @@ export const multitree: Paper = {
       },
       {
         claim: 'Training gains up to "81 and 30 %" over the two rings, read as reductions of the time.',
+        source: 'abstract',
         paper: '81 and 30 %',
         ours: `messages: ${both(reductionsOf(training), 1)} %; packets: ${both(reductionsOf(trainingInPackets), 1)} %; if ranks stay in step: ${both(inStep, 0)} %`,
         experiments: ['multitree-paper:training', 'papers/multitree:gradients'],
         verdict: compareGains(reductionsOf(training), [81, 30]),
       },
       {
-        claim: 'The same, read as speedups.',
-        paper: 'our reading: 1.81 and 1.30',
+        claim: 'The gains of "81 and 30 %" are speedups of 1.81 and 1.30.',
+        source: 'control',
         ours: `messages: ${both(training, 2)}; packets: ${both(trainingInPackets, 2)}`,
         experiments: ['multitree-paper:training', 'papers/multitree:gradients'],
         verdict: compareGains(training, [1.81, 1.3]),
@@ -131,6 +137,7 @@ export const multitree: Paper = {
     ];
   },
   limits: [
+    '**Sources.** The figures of 25 %, 6 %, 2.2 and 1.51 come from a published summary of the paper.',
     "**Scheduling** is the estimated lockstep of the authors' simulator, not a barrier. It is tested only on this torus, with packets.",
     '**Sizes.** Five of the seven gradients are reduced to 5 to 7 MB. On a fat-tree, trees gain only for small messages.',
     "**Training times** are derived: we divide the ring's communication time in `training` by the mean simulated speedup. The table has the best of seven models, without overlap. Its verdicts are for messages, which are the paper's full design.",

@@ -8,7 +8,7 @@ export const optimizedRandomFeatures: Paper = {
   venue: 'arXiv 2106.09028',
   purpose: 'smaller kernel models',
   templates: ['random-features'],
-  rule: { source: 'paper', detail: 'but the SGD schedule is recalled' },
+  rule: { source: 'paper', detail: 'the SGD schedule is recalled' },
   quoted: { classification: ['error'], decay: ['error'], cost: ['error', 'perIteration', 'perPrediction'] },
   figure: { experiment: 'classification' },
   setting: 'Square waves on 64 grid points, chosen to show the effects; 16 to 60 seeds.',
@@ -21,6 +21,7 @@ export const optimizedRandomFeatures: Paper = {
       {
         claim: 'Far fewer features are needed.',
         isMain: true,
+        source: 'abstract',
         paper: 'theorem',
         ours: `on square waves, error with 32: ${error('optimized', 32)}; with 32 plain ones: ${error('plain', 32)}; with 256: ${error('plain', 256)}. Real tables show no gain`,
         experiments: ['classification'],
@@ -28,6 +29,7 @@ export const optimizedRandomFeatures: Paper = {
       },
       {
         claim: 'With little label noise, the error falls exponentially.',
+        source: 'abstract',
         paper: 'theorem',
         ours: `${[16, 32, 64, 128, 192].map(after).join(', ')} after 16, 32, 64, 128, 192 steps`,
         experiments: ['decay'],
@@ -35,6 +37,7 @@ export const optimizedRandomFeatures: Paper = {
       },
       {
         claim: 'Each iteration and each prediction is cheaper.',
+        source: 'abstract',
         paper: 'in proportion to the features',
         ours: `counted by formula per drawn feature, for an error of 10 %: ${cost('perIteration')} operations per iteration, ${cost('perPrediction')} per prediction`,
         experiments: ['cost'],
@@ -42,6 +45,7 @@ export const optimizedRandomFeatures: Paper = {
       },
       {
         claim: 'A quantum computer samples the features exponentially faster.',
+        source: 'abstract',
         paper: 'theorem',
         ours: 'dense linear algebra replaces it, on at most 1,024 grid points',
         experiments: [],

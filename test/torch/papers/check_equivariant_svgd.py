@@ -7,7 +7,7 @@ import itertools
 import sys
 
 import numpy as np
-from networks import Adam
+from networks import Adam, stein_direction
 from stored import IS_EXHAUSTIVE, assert_same_mean, stored
 
 STEPS = 400
@@ -117,14 +117,6 @@ class Bodies:
         }
 
 
-def stein_direction(points: np.ndarray, scores: np.ndarray, group: np.ndarray) -> np.ndarray:
-    copies = (points @ group).reshape(-1, points.shape[1])
-    squares = (points**2).sum(1)[:, None] + (copies**2).sum(1) - 2 * points @ copies.T
-    kernel = np.exp(-squares / (2 * BANDWIDTH**2))
-    repulsion = (kernel.sum(1)[:, None] * points - kernel @ copies) / BANDWIDTH**2
-    return kernel @ (scores @ group).reshape(copies.shape) + repulsion
-
-
 def train(task: type[Joint | Bodies], method: str, settings: tuple[float, ...], seed: int) -> dict[str, float]:
     lr, move, reset = settings
     random = np.random.default_rng(seed)
@@ -136,7 +128,7 @@ def train(task: type[Joint | Bodies], method: str, settings: tuple[float, ...], 
     for _ in range(STEPS - 1):
         gradient, pull = model.gradients(particles)
         adam.step(gradient)
-        particles += move * stein_direction(particles, pull - particles / BASE_VARIANCE, group)
+        particles += move * stein_direction(particles, pull - particles / BASE_VARIANCE, group, BANDWIDTH)
         particles = np.where(random.random((len(particles), 1)) < reset, 2 * random.normal(size=task.shape), particles)
     return model.metrics()
 

@@ -1,4 +1,4 @@
-"""Data sets, the softmax and Adam, for the checks that train a model."""
+"""Data sets, the softmax, SVGD and Adam, for the checks that train a model."""
 
 import json
 import subprocess
@@ -22,6 +22,14 @@ def with_ones(features: np.ndarray) -> np.ndarray:
 def softmax(scores: np.ndarray) -> np.ndarray:
     powers = np.exp(scores - scores.max(-1, keepdims=True))
     return powers / powers.sum(-1, keepdims=True)
+
+
+def stein_direction(points: np.ndarray, scores: np.ndarray, group: np.ndarray, bandwidth: float) -> np.ndarray:
+    copies = (points @ group).reshape(-1, points.shape[1])
+    squares = (points**2).sum(1)[:, None] + (copies**2).sum(1) - 2 * points @ copies.T
+    kernel = np.exp(-squares / (2 * bandwidth**2))
+    repulsion = (kernel.sum(1)[:, None] * points - kernel @ copies) / bandwidth**2
+    return kernel @ (scores @ group).reshape(copies.shape) + repulsion
 
 
 class Adam:
