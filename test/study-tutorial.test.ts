@@ -15,7 +15,7 @@ import { plannedFile } from './examples/planned-file.ts';
 import { explainHere } from './runtime/operations/explain/sweep-here.ts';
 import { IS_EXHAUSTIVE, itLong } from './size.ts';
 
-const POINTS = { everyStep: 0, fewerRounds: 1, fewerBytes: 2 };
+const FEWER_BYTES = 2;
 const services = { catalog: builtinCatalog, analyze: createAnalyzer(builtinCatalog) };
 
 /** Explains a point of `study`, and returns the text after applying the listed learning rate. */
@@ -48,21 +48,21 @@ describe('the study tutorial', () => {
     const typed = [...page.matchAll(/```syncline\n(.*?)```/gs)].map(([, block]) => block).join('\n');
     const [, section] = page.split('## Apply a change');
     const [, written] = /writes `(.*?)`/.exec(section) ?? assert.fail(section);
-    const [afterOne, afterAll, afterTuning] = [...section.matchAll(/^> (.*)/gm)].map(([, quoted]) => quoted);
+    const [afterOne, afterTuning] = [...section.matchAll(/^> (.*)/gm)].map(([, quoted]) => quoted);
 
-    const oneTuned = await applyRate(typed, POINTS.fewerBytes);
+    const oneTuned = await applyRate(typed, FEWER_BYTES);
     assert.ok(oneTuned.includes(written), oneTuned);
     assert.equal((await reportOf(oneTuned, 'study')).answer?.text.slice(0, afterOne.length), afterOne);
 
-    const allTuned = await applyRate(await applyRate(oneTuned, POINTS.everyStep), POINTS.fewerRounds);
-    assert.equal((await reportOf(allTuned, 'study')).answer?.text.slice(0, afterAll.length), afterAll);
+    const [, tunedRate] = /the tuned rate, `(.*?)`/.exec(section) ?? assert.fail(section);
+    const allTuned = typed.replaceAll('lr: 3', tunedRate);
     const [claim] = (await reportOf(allTuned, 'seeds')).expectations;
     assert.ok(claim.passed, claim.detail);
 
-    const offer = await offerTuning({ uri: 'memory:/e.syncline', text: allTuned, experiment: 'study' }, services);
+    const offer = await offerTuning({ uri: 'memory:/e.syncline', text: oneTuned, experiment: 'study' }, services);
     assert.equal(offer.experiment, 'studyTuned');
     if (!IS_EXHAUSTIVE) return;
-    const { answer } = await reportOf(applyEdits(allTuned, offer.edits), offer.experiment);
+    const { answer } = await reportOf(applyEdits(oneTuned, offer.edits), offer.experiment);
     assert.equal(answer?.sentences?.[0].text, afterTuning);
   });
 });

@@ -12,7 +12,7 @@ const commands = [...page.matchAll(/^syncline (.*)$/gm)].map(([, line]) => line)
 describe('docs/tutorial/first-experiment.md', () => {
   itLong('contains steps that work as written, with claims that hold', () =>
     inFolder({}, async ({ path: folder, call }) => {
-      assert.equal(programs.length, 5);
+      assert.equal(programs.length, 4);
       assert.equal(commands.length, 5);
       let typed = '';
       for (const program of programs) {

@@ -9,7 +9,12 @@ import { createPerson } from './harness/person.ts';
 import { beginScenario, type Scenario } from './harness/scenario.ts';
 import { until } from './harness/until.ts';
 
-const PAGES = ['README.md', 'docs/tutorial/first-experiment.md', 'docs/tutorial/study.md'];
+const PAGES = [
+  'README.md',
+  'docs/tutorial/first-experiment.md',
+  'docs/tutorial/study.md',
+  'docs/tutorial/first-collective.md',
+];
 
 const NEW_AXES = `experiment e {
   train quadratic([1]) with opt
