@@ -4,7 +4,6 @@
  */
 import type { CableSpeed, NetworkPicture } from '../../runtime/api/network-picture.ts';
 import { homesOf, neighboursOf } from '../../runtime/charts/network/layout/graph.ts';
-import { shortNameOf } from './describe.ts';
 import type { Frame } from './frame.ts';
 
 /** The network as it is drawn. Ranks come first, also closed nodes among them. */
@@ -67,13 +66,13 @@ export function closeNodes(
   for (const [place, own] of members.entries()) for (const vertex of own) placeOf[vertex] = place;
   const cables = drawnCables(picture, placeOf, [nDrawnRanks, members.length - nDrawnRanks]);
   const nameOfPlace = (own: readonly number[], place: number): string =>
-    own.length === 1 ? shortNameOf(picture, own[0]) : place < nDrawnRanks ? `node ${nodeOf[place]}` : '';
+    own.length === 1 ? picture.names![own[0]] : place < nDrawnRanks ? `node ${nodeOf[place]}` : '';
   return {
     ...cables,
-    picture: { ...cables.picture, names: members.map(nameOfPlace) },
+    picture: { ...cables.picture, ...(picture.names && { names: members.map(nameOfPlace) }) },
     members,
     labels: members.map((own, place) => {
-      if (place >= nDrawnRanks) return own.length > 1 ? `${own.length}×` : String(own[0]);
+      if (place >= nDrawnRanks) return own.length > 1 ? `${own.length}×` : String(own[0] - (picture.sent ? 0 : nRanks));
       return String(own.length > 1 ? nodeOf[place] : own[0]);
     }),
     nodeOf,

@@ -7,13 +7,9 @@ import { hasChoice, utilizationOf } from './colouring.ts';
 export const count = (n: number, one: string, many = `${one}s`): string =>
   `${n.toLocaleString('en')} ${n === 1 ? one : many}`;
 
-/** The name of a vertex in drawings and sentences. Switches without names count from 0. */
-export const shortNameOf = ({ nRanks, names }: NetworkPicture, vertex: number): string =>
-  names?.[vertex] ?? (vertex < nRanks ? `rank ${vertex}` : `switch ${vertex - nRanks}`);
-
-export function nameOf(picture: NetworkPicture, vertex: number): string {
-  const name = shortNameOf(picture, vertex);
-  return picture.names || vertex < picture.nRanks ? name : `${name} (number ${vertex})`;
+export function nameOf({ nRanks, names }: NetworkPicture, vertex: number): string {
+  if (names) return names[vertex];
+  return vertex < nRanks ? `rank ${vertex}` : `switch ${vertex - nRanks} (number ${vertex})`;
 }
 
 /** `16 ranks and 1 switch, 16 cables of 25 GB/s each way` */

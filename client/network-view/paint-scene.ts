@@ -8,7 +8,6 @@ import type { Theme } from '../webview/theme.ts';
 import { addCable } from './add-cable.ts';
 import { type Brush, isNode, NODE_RADIUS, RANK_RADIUS } from './brush.ts';
 import { idleColour, jobColour, speedColour } from './colours.ts';
-import { shortNameOf } from './describe.ts';
 import type { Frame } from './frame.ts';
 import { paintChunks, paintFinished, paintSharing, paintWays } from './paint-step.ts';
 import { cablesAt, type Hit, type Scene, SWITCH_RADIUS } from './scene.ts';
@@ -149,7 +148,8 @@ function paintVertices(
 }
 
 /** Draws the numbers of visible vertices, and their names beside them. */
-function paintNumbers({ context, theme, k, transform }: Brush, scene: Scene): void {
+function paintNumbers(brush: Brush, scene: Scene): void {
+  const { context, theme, k, transform } = brush;
   const { picture, points, closed } = scene;
   const [left, top] = transform.invert([0, 0]);
   const [right, bottom] = transform.invert([context.canvas.clientWidth, context.canvas.clientHeight]);
@@ -159,8 +159,12 @@ function paintNumbers({ context, theme, k, transform }: Brush, scene: Scene): vo
   for (const [v, [x, y]] of points.entries()) {
     if (x < left - 1 || x > right + 1 || y < top - 1 || y > bottom + 1) continue;
     context.fillStyle = v < picture.nRanks ? theme.background : theme.foreground;
+    // Sentences count unnamed switches from 0. Files and the debugger number them after the ranks.
+    if (v >= picture.nRanks && !picture.names && !picture.sent) {
+      paintSwitchName(brush, closed?.labels[v] ?? String(v - picture.nRanks), [x, y]);
+      continue;
+    }
     const label = labelOf(context, scene, v, k);
-    // Files and the debugger number the switches after the ranks.
     if (v < picture.nRanks || !label || picture.sent) context.fillText(closed?.labels[v] ?? String(v), x, y);
     if (!label) continue;
     context.fillStyle = theme.foreground;
@@ -172,11 +176,20 @@ function paintNumbers({ context, theme, k, transform }: Brush, scene: Scene): vo
   }
 }
 
+/** Writes two lines inside the square, where no cable or chunk covers them. */
+function paintSwitchName({ context, theme, k }: Brush, number: string, [x, y]: Point): void {
+  context.fillText(number, x, y + 0.4 * SWITCH_RADIUS);
+  context.save();
+  context.font = `${Math.min(13 / k, SWITCH_RADIUS / 2)}px ${theme.fontFamily}`;
+  context.fillText('switch', x, y - 0.4 * SWITCH_RADIUS);
+  context.restore();
+}
+
 const labelFont = (theme: Theme, k: number): string => `${Math.min(13 / k, 0.3)}px ${theme.fontFamily}`;
 
 /** The name beside a vertex, with its center and its width in the current font. */
 function labelOf(context: CanvasRenderingContext2D, { picture, points, sides }: Scene, vertex: number, k: number) {
-  const text = shortNameOf(picture, vertex);
+  const text = picture.names?.[vertex];
   if (!text || text === `rank ${vertex}` || (!sides[vertex] && k < MIN_ZOOM.allNames)) return undefined;
   const [across, down] = sides[vertex] ?? [0, 1];
   const [x, y] = points[vertex];

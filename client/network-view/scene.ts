@@ -22,7 +22,7 @@ export interface Scene {
   readonly closed: ClosedNodes | undefined;
   readonly points: readonly Point[];
   readonly bends: readonly Bend[];
-  /** The direction from each vertex to its name, if it has room; empty for a network without names and switches. */
+  /** The direction from each vertex to its name, if it has room; empty for a network without names. */
   readonly sides: readonly (Point | undefined)[];
   bendBetween(from: number, to: number): Bend;
   /**
@@ -41,7 +41,7 @@ export interface Scene {
 
 export function sceneOf(picture: NetworkPicture, points: readonly Point[], closed: ClosedNodes | undefined): Scene {
   const lines = linesOf(picture, points);
-  const sides = picture.names || picture.nSwitches > 0 ? nameSides(points, picture.ends, picture.nRanks) : [];
+  const sides = picture.names ? nameSides(points, picture.ends, picture.nRanks) : [];
   return { picture, points, closed, sides, ...lines, bendBetween: findBends(picture, lines.bends) };
 }
 
