@@ -22,7 +22,7 @@ describe('new files', () => {
       const found = await call<vscode.CodeLens[]>('vscode.executeCodeLensProvider', first);
       return found.length > 1 && found;
     });
-    assert.ok(lenses.some(({ command }) => command?.title.includes('18 points')));
+    assert.ok(lenses.some(({ command }) => command?.title.includes('12 points')));
     assert.equal(nErrors(first), 0);
     assert.equal(nameOf(await call('syncline.newExperiment', 'benchmark-log')), 'benchmark-log-2.syncline');
   });
