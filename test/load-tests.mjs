@@ -11,7 +11,10 @@ import * as esbuild from 'esbuild';
 import { generateParser } from '../scripts/generate/generate-parser.mjs';
 
 const require = createRequire(import.meta.url);
-const bundleOf = (pid) => path.resolve(`out/tests/${pid}.cjs`);
+// `npm run coverage` reads the bundle after this process has ended. Commands that tests start are not measured.
+const measuresCoverage = Boolean(process.env.NODE_V8_COVERAGE);
+delete process.env.NODE_V8_COVERAGE;
+const bundleOf = (pid) => path.resolve(`out/${measuresCoverage ? 'coverage' : 'tests'}/${pid}.cjs`);
 // A command that a test starts inherits the variable, but not the bundle.
 const isWorker = process.env.MOCHA_WORKER_ID !== undefined && existsSync(bundleOf(process.ppid));
 const bundle = bundleOf(isWorker ? process.ppid : process.pid);
@@ -63,6 +66,13 @@ function withOneKey(code) {
   return changed;
 }
 
+/** c8 would filter relative paths as if they started at the working directory, and find no executed code. */
+function makeSourcesAbsolute(mapFile) {
+  const sourceMap = JSON.parse(readFileSync(mapFile, 'utf8'));
+  const sources = sourceMap.sources.map((source) => path.resolve(path.dirname(mapFile), source));
+  writeFileSync(mapFile, JSON.stringify({ ...sourceMap, sources }));
+}
+
 async function build() {
   generateParser();
   const loaders = testFiles().map((file) => {
@@ -71,6 +81,7 @@ async function build() {
   });
   mkdirSync(path.dirname(bundle), { recursive: true });
   process.on('exit', () => {
+    if (measuresCoverage) return;
     for (const file of [bundle, `${bundle}.map`]) rmSync(file, { force: true });
   });
   await esbuild.build({
@@ -81,8 +92,10 @@ async function build() {
     format: 'cjs',
     target: 'node20',
     mainFields: ['module', 'main'],
-    sourcemap: 'external',
-    sourcesContent: false,
+    sourcemap: measuresCoverage ? 'linked' : 'external',
+    sourcesContent: measuresCoverage,
+    // Functions that are missing from the bundle would count as executed.
+    treeShaking: !measuresCoverage,
     logLevel: 'error',
     alias: {
       ...Object.fromEntries(
@@ -105,6 +118,7 @@ async function build() {
     plugins: [ownPlaces],
   });
   if (loaders.length > 0) writeFileSync(bundle, withOneKey(readFileSync(bundle, 'utf8')));
+  if (measuresCoverage) makeSourcesAbsolute(`${bundle}.map`);
 }
 
 let map;
