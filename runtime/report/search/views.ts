@@ -98,7 +98,6 @@ function chosenBy(
 ): Expr {
   const names = varied.flatMap(({ axes }) => axes.map(({ name }) => name));
   return values.reduceRight((others, value, point) => {
-    if (point === values.length - 1) return value;
     const conditions = names.map(
       (name): Expr => ({ op: 'binary', operator: '==', left: { op: 'name', name }, right: valueAt(point, name) }),
     );
