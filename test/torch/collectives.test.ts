@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { declared } from '../runtime/bodies/topology-aware.ts';
 import { exported, writtenSpec } from '../runtime/bodies/written-collectives.ts';
 import { specOf } from '../runtime/operations/collective/timed-text.ts';
+import { warmPythonWithOptimizers } from './warm-python.ts';
 
 describe('the export of a written collective', () => {
   it('leaves the tensors that define its collective', async () => {
@@ -19,7 +20,7 @@ describe('the export of a written collective', () => {
     for (const line of lines) programs.push(exported(await writtenSpec(line), 'pytorch'));
     const composed = await specOf('allreduce 1 MB on h100(2, gpus: 2) using twoLevels(2)', declared('twoLevels'));
     programs.push(exported(composed, 'pytorch'));
-    const output = execFileSync(process.env.SYNCLINE_PYTHON ?? 'python3', ['test/torch/run_collectives.py'], {
+    const output = execFileSync(await warmPythonWithOptimizers(), ['test/torch/run_collectives.py'], {
       input: JSON.stringify(programs),
       encoding: 'utf8',
     });

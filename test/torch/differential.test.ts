@@ -26,6 +26,7 @@ import { asWeight, DEVICE_MODEL, onDevice } from './differential/on-device.ts';
 import { LIST_DECLARATIONS, randomLists } from './differential/random-lists.ts';
 import { type Case, MESSAGE_DECLARATIONS, randomMessages } from './differential/random-messages.ts';
 import { trustedFolder } from './run-model.ts';
+import { warmPythonWithOptimizers } from './warm-python.ts';
 
 const FOLDER = path.resolve('out/torch-differential');
 const N_BODIES = Number(process.env.SYNCLINE_BODIES ?? countOf(48));
@@ -81,7 +82,7 @@ describe(`random bodies (seed ${SEED})`, () => {
       JSON.stringify(cases, (_, value) => (typeof value === 'number' ? String(value) : value)),
     );
     execFileSync(
-      process.env.SYNCLINE_PYTHON ?? '',
+      await warmPythonWithOptimizers(),
       ['test/torch/differential/run_cases.py', FOLDER, String(N_WORKERS)],
       { stdio: 'inherit' },
     );

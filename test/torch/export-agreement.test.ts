@@ -6,6 +6,7 @@ import path from 'node:path';
 import { createPointRunner } from '../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { exportAll } from '../driver/pytorch/export-all.ts';
+import { sampleGenerated } from '../size.ts';
 import { BUILT_IN, type Case, EXAMPLES, IN_NODES, OTHER_BODIES, PAYLOADS, WITH_BATCH_NORM } from './export/cases.ts';
 import { runPython } from './export/python-tests.ts';
 import { trustedFolder } from './run-model.ts';
@@ -34,11 +35,14 @@ interface Simulated {
   readonly bytes?: number;
 }
 
+/** The methods that run twice more, to compare the CPU with the mock GPU. The other bodies use the rare functions. */
+const ON_DEVICE = [...OTHER_BODIES, ...sampleGenerated([...EXAMPLES, ...BUILT_IN], { reduced: 6, complete: 6 })];
+
 /** Elementwise rules run on chunks of 32 weights, as they do on larger ones for a large model. */
 const exact = (one: Case): Job => ({
   ...one,
   problem: 'net',
-  settings: { dtype: 'float64', width: 6, steps: 10, resumeAt: 7, chunk: 32, onDevice: true },
+  settings: { dtype: 'float64', width: 6, steps: 10, resumeAt: 7, chunk: 32, onDevice: ON_DEVICE.includes(one) },
 });
 const counted = (one: Case): Job => ({ ...one, problem: 'wide', settings: { dtype: 'float32', width: 100, steps: 4 } });
 
@@ -139,7 +143,7 @@ describe('an exported method on four processes', () => {
     }
     const jobs = JOBS.map(({ settings }, index) => ({ ...settings, file: `case${index}.py` }));
     writeFileSync(path.join(FOLDER, 'jobs.json'), JSON.stringify(jobs));
-    runPython('test/torch/export/run_ranks.py', FOLDER);
+    await runPython('test/torch/export/run_ranks.py', FOLDER);
     ranks = JSON.parse(readFileSync(path.join(FOLDER, 'ranks.json'), 'utf8'));
   });
 

@@ -7,6 +7,7 @@ import { exportAll } from '../driver/pytorch/export-all.ts';
 import { PLACES, type Place, randomProgram } from '../evaluator/programs.ts';
 import { seededStream } from '../seeded.ts';
 import { bySize } from '../size.ts';
+import { warmPythonWithOptimizers } from './warm-python.ts';
 
 const FOLDER = path.resolve('out/torch-programs');
 const N_PROGRAMS = bySize({ reduced: 5, complete: 20, exhaustive: 300 });
@@ -29,7 +30,7 @@ describe('exported random programs', () => {
       writeFileSync(path.join(FOLDER, `case${index}.py`), exported.methodOnly);
     }
     writeFileSync(path.join(FOLDER, 'cases.json'), JSON.stringify(programs.map(() => ({ inputs: INPUTS }))));
-    execFileSync(process.env.SYNCLINE_PYTHON ?? '', ['test/torch/differential/run_cases.py', FOLDER, '1']);
+    execFileSync(await warmPythonWithOptimizers(), ['test/torch/differential/run_cases.py', FOLDER, '1']);
     const results: (number[][] | string)[] = JSON.parse(readFileSync(path.join(FOLDER, 'rank0.json'), 'utf8'));
     const failures = programs.flatMap(({ main, expected }, index) => {
       const steps = results[index];

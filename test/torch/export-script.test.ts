@@ -52,7 +52,7 @@ describe('the exported training script', () => {
       assert.match((await stderr.toArray()).join(''), /torchrun/);
     });
     [simulated] = await Promise.all([run('all.syncline', '--jobs', '1'), ...exports]);
-    runPython('test/torch/export/run_script.py', folder);
+    await runPython('test/torch/export/run_script.py', folder);
   });
 
   function assertAgree(found: ExperimentReport['rows'][number], expected: typeof found): void {

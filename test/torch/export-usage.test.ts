@@ -5,6 +5,7 @@ import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFile
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { exportAll } from '../driver/pytorch/export-all.ts';
+import { warmPythonWithOptimizers } from './warm-python.ts';
 
 const PYTHON = process.env.SYNCLINE_PYTHON ?? '';
 const CLI = path.resolve('dist/cli.cjs');
@@ -33,7 +34,7 @@ describe('an exported optimizer', () => {
       const { exported } = all[i];
       writeFileSync(path.join(folder, `${name}.py`), 'python' in exported ? exported.python : '');
     }
-    execFileSync(PYTHON, ['test/torch/export/use_optimizer.py', folder], { stdio: 'pipe' });
+    execFileSync(await warmPythonWithOptimizers(), ['test/torch/export/use_optimizer.py', folder], { stdio: 'pipe' });
   });
 
   it('trains the model of `fromTorch` with its script under torchrun', () => {

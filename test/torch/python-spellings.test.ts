@@ -16,6 +16,7 @@ import {
   problemValues,
   specsOf,
 } from '../runtime/bodies/methods/differential/evaluators.ts';
+import { warmPythonWithOptimizers } from './warm-python.ts';
 
 type Input = number | readonly (number | boolean)[] | readonly (readonly (number | boolean)[])[];
 
@@ -141,9 +142,9 @@ describe('the translations of Python spellings', () => {
   );
   const cases = numeric.flatMap(casesOf);
   let references: readonly Readonly<Record<string, (number | null)[]>>[];
-  before(() => {
+  before(async () => {
     const options = { input: JSON.stringify(cases), encoding: 'utf8', stdio: 'pipe', maxBuffer: 1e8 } as const;
-    const output = execFileSync(String(process.env.SYNCLINE_PYTHON), ['test/torch/python_spellings.py'], options);
+    const output = execFileSync(await warmPythonWithOptimizers(), ['test/torch/python_spellings.py'], options);
     references = JSON.parse(output.trim().split('\n').at(-1) ?? '');
   });
 

@@ -7,11 +7,12 @@ import type { SummaryRecord } from '../../runtime/api/run.ts';
 import { bundle } from '../bundles.ts';
 import { linesOf } from '../released/compare.ts';
 import { trustedFolder } from './run-model.ts';
+import { warmPythonWithOptimizers } from './warm-python.ts';
 
 const RELEASE = 'test/released/e4844ecf';
 
 describe('a checkpoint of a method that e4844ecf exported', () => {
-  it('resumes in a new export, and then equals an uninterrupted run', () => {
+  it('resumes in a new export, and then equals an uninterrupted run', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'syncline-released-'));
     try {
       const options = ['--set', 'period=3', '--write', path.join(folder, 'method.py')];
@@ -19,7 +20,7 @@ describe('a checkpoint of a method that e4844ecf exported', () => {
         stdio: 'pipe',
       });
       const { status, stderr } = spawnSync(
-        String(process.env.SYNCLINE_PYTHON),
+        await warmPythonWithOptimizers(),
         [`${RELEASE}/torch/resume.py`, `${RELEASE}/results/checkpoint.pt`],
         { encoding: 'utf8', env: { ...process.env, PYTHONPATH: folder } },
       );
@@ -47,11 +48,12 @@ describe('the checkpoints of version 0.5.0', () => {
     assert.ok(Number(read('torch/gradients.txt')) < 160, 'the run started again');
   });
 
-  it('an exported script continues its curve', () => {
+  it('an exported script continues its curve', async () => {
     const files = ['--package', '--write', 'torch/method.py', '--script', 'torch/train.py'];
     execute(process.execPath, [bundle('cli.cjs'), 'export', 'torch/model.syncline', 'exported', ...files]);
     const options = ['--device', 'cpu', '--every', '3', '--points', '2', '--replay', '--steps', '9'];
-    python('torch/train.py', ...options, '--checkpoint', 'results/ranks', '--results', 'longer.jsonl');
+    const outputs = ['--checkpoint', 'results/ranks', '--results', 'longer.jsonl'];
+    execute(await warmPythonWithOptimizers(), ['torch/train.py', ...options, ...outputs]);
     const [stored, longer] = ['results/real.jsonl', 'longer.jsonl'].map((name) =>
       (linesOf(read(name)) as SummaryRecord[]).find(({ type }) => type === 'summary'),
     );

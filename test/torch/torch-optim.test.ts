@@ -12,6 +12,7 @@ import { afterFixAll } from '../language/fixes/fix-all.ts';
 import { agree, partsOf, specsOf } from '../runtime/bodies/methods/differential/evaluators.ts';
 import { SEED } from '../seeded.ts';
 import { cases } from '../size.ts';
+import { warmPythonWithOptimizers } from './warm-python.ts';
 
 const N_STEPS = 30;
 const START = [2.5, -3, 1.75, 4, -2.25, 3.5];
@@ -152,10 +153,10 @@ describe('the translations of torch.optim', () => {
     readonly signatures: Record<string, Record<'positional' | 'keywordOnly', unknown[][]>>;
     readonly histories: number[][][];
   };
-  before(() => {
+  before(async () => {
     const input = JSON.stringify({ cases: all, start: START, nSteps: N_STEPS });
     const options = { input, encoding: 'utf8', stdio: 'pipe', maxBuffer: 1e8 } as const;
-    torch = JSON.parse(execFileSync(String(process.env.SYNCLINE_PYTHON), ['test/torch/torch_optim.py'], options));
+    torch = JSON.parse(execFileSync(await warmPythonWithOptimizers(), ['test/torch/torch_optim.py'], options));
   });
 
   it('have the names, positions and defaults of every class', () => {

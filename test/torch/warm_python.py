@@ -1,10 +1,12 @@
 """Runs scripts in forks of a Python that has already imported PyTorch, which takes seconds in a new process.
 
-`warm_python.py SOCKET` is the server, which ends with its input. `warm_python.py SOCKET [OPTION...] SCRIPT [ARG...]`
-passes its streams, folder and environment to a fork, and each of the two ends with the other. Options, signals and exit
-codes are not passed on.
+`warm_python.py SOCKET --serve MODULE` is the server, which imports the module and ends with its input.
+`warm_python.py SOCKET [OPTION...] SCRIPT [ARG...]` passes its streams, folder and environment to a fork, and each of
+the two ends with the other. Options and signals are not passed on. The exit code is 0 if the script succeeds, and
+1 otherwise.
 """
 
+import contextlib
 import gc
 import importlib
 import itertools
@@ -16,8 +18,10 @@ import signal
 import socket
 import sys
 import threading
+import warnings
 
 STREAMS = [0, 1, 2]
+FINISHED = b"finished"
 
 
 def call(address: str, arguments: list[str]) -> None:
@@ -26,7 +30,7 @@ def call(address: str, arguments: list[str]) -> None:
         connection.connect(address)
         socket.send_fds(connection, [b" "], STREAMS)
         connection.sendall(json.dumps([argv, os.getcwd(), dict(os.environ)]).encode() + b"\n")
-        connection.recv(1)
+        sys.exit(0 if connection.makefile("rb").read() == FINISHED else 1)
 
 
 def exit_with_caller(connection: socket.socket) -> None:
@@ -43,21 +47,38 @@ def run_script(connection: socket.socket) -> None:
     os.chdir(folder)
     os.environ.clear()
     os.environ.update(environment)
-    sys.path[0] = os.path.dirname(sys.argv[0])
+    imported = filter(None, environment.get("PYTHONPATH", "").split(os.pathsep))
+    sys.path[:1] = [os.path.dirname(os.path.abspath(sys.argv[0])), *imported]
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     # Equal states of the generators would hide a missing seed.
     sys.modules["torch"].seed()
     importlib.import_module("numpy.random").seed()
     threading.Thread(target=exit_with_caller, args=[connection], daemon=True).start()
-    runpy.run_path(sys.argv[0], run_name="__main__")
+    # That thread holds no lock, so the script can fork.
+    warnings.filterwarnings("ignore", "This process .* is multi-threaded")
+    pid = os.getpid()
+    try:
+        runpy.run_path(sys.argv[0], run_name="__main__")
+    except SystemExit as stop:
+        if stop.code:
+            raise
+    if os.getpid() == pid:  # the script may have forked
+        connection.sendall(FINISHED)
 
 
-def serve(address: str) -> None:
+def reap_children(*_: object) -> None:
+    """Waiting for a fork adds its CPU time to that of the server, where `npm test` counts it."""
+    with contextlib.suppress(ChildProcessError):
+        while os.waitpid(-1, os.WNOHANG)[0]:
+            pass
+
+
+def serve(address: str, module: str) -> None:
     listener = socket.create_server(address, family=socket.AF_UNIX)
     print("listening", flush=True)
-    importlib.import_module("torch")
+    importlib.import_module(module)
     gc.freeze()
-    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
+    signal.signal(signal.SIGCHLD, reap_children)
     while sys.stdin not in select.select([listener, sys.stdin], [], [])[0]:
         connection, _ = listener.accept()
         if os.fork() == 0:
@@ -68,7 +89,7 @@ def serve(address: str) -> None:
 
 
 if __name__ == "__main__":
-    if len(sys.argv) > 2:
-        call(sys.argv[1], sys.argv[2:])
+    if sys.argv[2] == "--serve":
+        serve(sys.argv[1], sys.argv[3])
     else:
-        serve(sys.argv[1])
+        call(sys.argv[1], sys.argv[2:])

@@ -82,7 +82,7 @@ describe('the state of a model', () => {
       await once(start('export', 'method.syncline', name, ...files), 'close');
     }
     const simulated = run('all.syncline');
-    runPython('test/torch/same_losses.py', folder);
+    await runPython('test/torch/same_losses.py', folder);
     const expected: Record<string, number> = JSON.parse(readFileSync(path.join(folder, 'losses.json'), 'utf8'));
     const { summaries, stderr, code } = await simulated;
     assert.equal(code, 0, stderr);

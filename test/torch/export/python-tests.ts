@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { exportAll } from '../../driver/pytorch/export-all.ts';
+import { warmPythonWithOptimizers } from '../warm-python.ts';
 
 const IMPORTED = [
   'test/torch/export',
@@ -14,10 +15,10 @@ const IMPORTED = [
 ];
 
 /** The script runs in `folder`, and can import its modules, the test helpers, the support package and the simulation's modules. */
-export function runPython(script: string, folder: string): void {
+export async function runPython(script: string, folder: string): Promise<void> {
   const PYTHONPATH = [folder, ...IMPORTED].map((one) => path.resolve(one)).join(path.delimiter);
   const env = { ...process.env, PYTHONPATH };
-  execFileSync(process.env.SYNCLINE_PYTHON ?? '', [path.resolve(script)], { cwd: folder, env, stdio: 'inherit' });
+  execFileSync(await warmPythonWithOptimizers(), [path.resolve(script)], { cwd: folder, env, stdio: 'inherit' });
 }
 
 /** `script` writes the errors of the tests in `sources` to errors.json. */
@@ -34,7 +35,7 @@ export function pythonTests(script: string, sources: readonly string[]): void {
       assert.ok('python' in exported, JSON.stringify(exported));
       writeFileSync(path.join(folder, `${names[i]}.py`), exported.python);
     }
-    runPython(script, folder);
+    await runPython(script, folder);
     errors = JSON.parse(readFileSync(path.join(folder, 'errors.json'), 'utf8'));
   });
 
