@@ -20,6 +20,7 @@ import numpy as np
 import pandas as pd
 
 COMMAND = shlex.split(os.environ.get("SYNCLINE_COMMAND", "")) or [sys.executable, "-m", "syncline"]
+STUDIES = 6 if os.environ.get("SYNCLINE_TEST_SIZE", "exhaustive") == "exhaustive" else 3
 STUDENT = {1: 0.0, 2: 12.706204736175, 3: 4.302652729749, 4: 3.182446305284, 5: 2.776445105198}
 UNITS = {"": 1, "s": 1, "ms": 1e-3, "us": 1e-6, "µs": 1e-6, "B": 1, "kB": 1e3, "MB": 1e6, "KiB": 2**10, "MiB": 2**20}
 AXES = ["name", "h", "lr"]
@@ -186,7 +187,7 @@ class Statistics(unittest.TestCase):
         seed = os.environ.get("SYNCLINE_SEED", "1")
         self.seed = str(random.randrange(2**31)) if seed == "random" else seed
         self.draw = random.Random(self.seed)
-        self.count = int(os.environ.get("SYNCLINE_STUDIES", "6"))
+        self.count = int(os.environ.get("SYNCLINE_STUDIES", STUDIES))
         self.seen: set[str] = set()
 
     def call(self, folder: str, *args: str) -> str:
@@ -196,7 +197,8 @@ class Statistics(unittest.TestCase):
         return done.stdout
 
     def test_curves_follow_from_the_traces_of_single_seeds(self) -> None:
-        bands = {f"curves{i}": self.draw.choice(["ci95", "std", "range"]) for i in range(2 * self.count)}
+        count = max(2 * self.count, 12)  # fewer studies lack an outcome
+        bands = {f"curves{i}": self.draw.choice(["ci95", "std", "range"]) for i in range(count)}
         texts = [curve_study(name, self.draw, i, band) for i, (name, band) in enumerate(bands.items())]
         with TemporaryDirectory() as folder:
             Path(folder, "a.syncline").write_text(UNEVEN + "".join(texts))

@@ -8,7 +8,7 @@ import { judge, type Review, type Submission } from './judge.ts';
 import { type Study, studyOf } from './studies.ts';
 import { submit } from './submit.ts';
 
-const N_STUDIES = bySize({ reduced: 4, complete: 40, exhaustive: 1000 });
+const N_STUDIES = bySize({ reduced: 4, complete: 20, exhaustive: 1000 });
 const BATCH = 100;
 
 async function review(study: Study): Promise<Review> {

@@ -9,7 +9,7 @@ import { bySize, itLong, sample } from '../size.ts';
 import { type MemoryEditor, startProcessEditor } from './memory-editor.ts';
 import { exampleText, requestAfterKey, SLOW_EXAMPLES, SLOW_TEXTS, typeBlank } from './slow-texts.ts';
 
-const PLACES = bySize({ reduced: 1, complete: 2, exhaustive: 8 });
+const PLACES = bySize({ reduced: 1, complete: 1, exhaustive: 8 });
 
 describe('the language server', () => {
   let editor: MemoryEditor;

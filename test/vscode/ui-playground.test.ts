@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { comesUp, TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { endlessSweep } from './harness/endless-sweep.ts';
-import { openPlayground, writeInPlayground } from './harness/playground.ts';
+import { openPlayground, WITHOUT_RUN, writeInPlayground } from './harness/playground.ts';
 import { until } from './harness/until.ts';
 
 describe('the playground', () => {
@@ -30,7 +30,7 @@ describe('the playground', () => {
   });
 
   it('applies a listed change, and opens a point that the file already has', async () => {
-    const own = await openPlayground();
+    const own = await openPlayground(WITHOUT_RUN);
     const panel = own.frameLocator('iframe[title=Results]');
     await writeInPlayground(
       own,
@@ -51,7 +51,7 @@ describe('the playground', () => {
   });
 
   it('shows the timeline of a training point, whose bars lead to their lines', async () => {
-    const own = await openPlayground();
+    const own = await openPlayground(WITHOUT_RUN);
     await writeInPlayground(
       own,
       `optimizer pipelined {
@@ -88,7 +88,7 @@ experiment overlapped {
   });
 
   it('trains a compiled loss to the same value as the tape', async () => {
-    const own = await openPlayground();
+    const own = await openPlayground(WITHOUT_RUN);
     await writeInPlayground(
       own,
       `problem fit(onTape: count) {

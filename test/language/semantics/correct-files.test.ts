@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { analyzedExample } from '../../examples/analyzed-example.ts';
-import { sample } from '../../size.ts';
+import { IS_REDUCED, sample } from '../../size.ts';
 import { fileWith } from '../kind-in-text.ts';
 import { expectIssues } from '../marks.ts';
 
@@ -118,10 +118,9 @@ describe('correct files', () => {
 
   it('an empty file', () => expectIssues(''));
 
-  for (const name of sample(
-    readdirSync('examples').filter((file) => file.endsWith('.syncline')),
-    8,
-  )) {
+  // At the other sizes, `examples.test.ts` checks all of them.
+  const files = IS_REDUCED ? readdirSync('examples').filter((file) => file.endsWith('.syncline')) : [];
+  for (const name of sample(files, 8)) {
     it(`examples/${name}`, async () => {
       const { issues, planned } = await analyzedExample(name);
       assert.deepEqual(

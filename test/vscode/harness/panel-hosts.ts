@@ -4,8 +4,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { Locator } from 'playwright-core';
 import { sampleGenerated } from '../../size.ts';
-import { TAKES_SHOTS } from './drive-workbench.ts';
-import { openPlayground, writeInPlayground } from './playground.ts';
+import { openPlayground, WITHOUT_RUN, writeInPlayground } from './playground.ts';
 import { beginScenario } from './scenario.ts';
 import { until } from './until.ts';
 import { type PanelHost, press } from './use-controls.ts';
@@ -93,7 +92,7 @@ export async function inVsCode(size = { width: 1400, height: 900 }): Promise<Edi
 }
 
 export async function inPlayground(size = { width: 1280, height: 800 }): Promise<EditorHost> {
-  const page = await openPlayground('', { ...size, isSeen: TAKES_SHOTS });
+  const page = await openPlayground(WITHOUT_RUN, size);
   const entries = page.locator('dialog strong');
   const choose = (text: string): Locator => entries.filter({ hasText: text }).first();
   return {

@@ -5,15 +5,19 @@ import type { Browser, Page } from 'playwright-core';
 import './fail-on-page-errors.ts';
 import { type StaticServer, serveFolder } from '../../../scripts/site/static-server.ts';
 import { HANG_LIMIT } from '../../hang-limit.ts';
+import { TAKES_SHOTS } from './drive-workbench.ts';
 import { openPage, startBrowser } from './workbench.ts';
 
 let server: StaticServer | undefined;
 let browser: Browser | undefined;
 
+/** Opens the first example without running it, for tests that replace its text. */
+export const WITHOUT_RUN = '#example=getting-started';
+
 /** A window of its own, with nothing kept of an earlier visit. */
 export async function openPlayground(
   hash = '',
-  { width = 1280, height = 800, colorScheme = 'light' as 'light' | 'dark', isSeen = true } = {},
+  { width = 1280, height = 800, colorScheme = 'light' as 'light' | 'dark' } = {},
 ) {
   if (!server) {
     mkdirSync('out/shots', { recursive: true });
@@ -22,7 +26,7 @@ export async function openPlayground(
   }
   browser ??= await startBrowser();
   const context = await browser.newContext({ colorScheme });
-  const page = await openPage(context, { width, height, isSeen });
+  const page = await openPage(context, { width, height, isSeen: TAKES_SHOTS });
   page.setDefaultTimeout(HANG_LIMIT);
   await page.goto(server.url + hash);
   // The lenses are an answer of the language server.
