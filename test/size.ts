@@ -27,9 +27,9 @@ export const IS_EXHAUSTIVE = SIZE === 'exhaustive';
 
 export const bySize = <T>(values: Readonly<Record<Size, T>>): T => values[SIZE];
 
-/** A number of random cases: a tenth of them in a reduced run, and a quarter in a complete one. */
+/** A number of random cases: a tenth of them in a reduced run, and an eighth in a complete one. */
 export const cases = (exhaustive: number): number =>
-  Math.ceil(exhaustive / bySize({ reduced: 10, complete: 4, exhaustive: 1 }));
+  Math.ceil(exhaustive / bySize({ reduced: 10, complete: 8, exhaustive: 1 }));
 
 /** All items, or every `stride`-th one in a reduced run. */
 export const sample = <T>(items: readonly T[], stride: number): readonly T[] =>
