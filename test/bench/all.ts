@@ -34,6 +34,7 @@ const FILES = [
   'whole-runs.ts',
   'clock-cost.ts',
   'studies.ts',
+  'methods.ts',
   'stored-runs.ts',
   'bodies.ts',
   'networks.ts',
@@ -44,6 +45,7 @@ const FILES = [
   'exported-steps.ts',
   'data-files.ts',
   'linear-problems.ts',
+  'shapes.ts',
   'bound.ts',
   'searches.ts',
   'estimates.ts',
@@ -54,6 +56,7 @@ const FILES = [
 /** The files that have goals. */
 const WITH_GOALS = [
   'studies.ts',
+  'methods.ts',
   'commands.ts',
   'sweeps.ts',
   'short-runs.ts',
@@ -77,8 +80,15 @@ const FIGURES = [
   'server-start.ts',
   'open-file.ts',
 ];
-/** These measure quality, not costs. */
-const WITHOUT_RELEASE = ['added-tests.ts', 'authoring.ts', 'best.ts', 'estimates.ts', 'explained-rates.ts'];
+/** These have fixed limits. */
+const WITHOUT_RELEASE = [
+  'added-tests.ts',
+  'authoring.ts',
+  'best.ts',
+  'estimates.ts',
+  'explained-rates.ts',
+  'shapes.ts',
+];
 /** A single pair cannot tell a regression from noise. */
 const PAIRS_FOR_REGRESSION = 3;
 

@@ -1,6 +1,7 @@
 /** The exponential function of many numbers in a workspace. In single precision it is a polynomial, which vector instructions compute. */
 import type { Numbers } from '../../api/trained-layer.ts';
 import { memoryOfKernels } from './load-kernels.ts';
+import { mapNumbers } from './map-numbers.ts';
 
 const round = Math.fround;
 
@@ -17,7 +18,7 @@ const COEFFICIENTS = [5040, 720, 120, 24, 6, 2, 1, 1].map((factorial) => round(1
  */
 export function exponentials(values: Numbers, from: number, n: number): void {
   const { kernels } = memoryOfKernels();
-  if (values.BYTES_PER_ELEMENT === 8) for (let i = from; i < from + n; i++) values[i] = Math.exp(values[i]);
+  if (values instanceof Float64Array) mapNumbers('exp', values, values, from, n);
   else if (kernels) kernels.exponentials32(values.byteOffset + 4 * from, n);
   else for (let i = from; i < from + n; i++) values[i] = plainExponential(values[i]);
 }

@@ -11,7 +11,7 @@ export const PANEL = 64;
 export const LIST_ENDS = PANEL + TERMS * 7 * 16;
 /** For each term that is not 0, a number and an address. */
 export const LISTS = LIST_ENDS + 4 * LISTED_ROWS;
-/** The samples of a small data set. Unlike all before, they stay between calls. */
+/** A constant array of an arena. Unlike all before, it stays between calls. */
 export const KEPT = LISTS + LISTED_ROWS * TERMS * 12;
 export const KEPT_NUMBERS = 131_072;
 /** The state of the generator of normal numbers, the drawn ones, and a table that stays between calls. */
@@ -19,3 +19,7 @@ export const NORMALS = KEPT + 8 * KEPT_NUMBERS;
 export const NORMALS_AT_ONCE = 1024;
 export const NORMAL_LAYERS = NORMALS + 64 + 8 * NORMALS_AT_ONCE;
 export const RESERVED = NORMALS + 32_768;
+/** Only in the memory of the workspaces: the samples of a data set, which stay between calls. */
+export const TABLE = RESERVED;
+export const TABLE_NUMBERS = 1_572_864;
+export const WORKSPACES = TABLE + 8 * TABLE_NUMBERS;

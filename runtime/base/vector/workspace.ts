@@ -4,7 +4,7 @@
  */
 import type { Numbers } from '../../api/trained-layer.ts';
 import { type Memory, memoryOfKernels } from './load-kernels.ts';
-import { RESERVED } from './reserved.ts';
+import { RESERVED, WORKSPACES } from './reserved.ts';
 
 type ArraysOf<L, T> = { readonly [K in keyof L]: T };
 
@@ -28,7 +28,7 @@ export function createWorkspace<const L extends Readonly<Record<string, number>>
     const { buffer: now } = memory();
     if (now === buffer) return arrays;
     const places: [string, number, number][] = [];
-    let end = RESERVED;
+    let end = memory === memoryOfKernels && memory().kernels ? WORKSPACES : RESERVED;
     for (const [name, length] of Object.entries(lengths)) {
       places.push([name, end, length]);
       end = Math.ceil((end + length * type.BYTES_PER_ELEMENT) / ALIGNMENT) * ALIGNMENT;

@@ -2,8 +2,9 @@
 
 // @ts-nocheck: AssemblyScript has types and functions that TypeScript does not know.
 
-import { LISTS, PANEL } from '../reserved';
-import { held, madd, splat, two } from './common';
+import { LISTS } from '../reserved';
+import { exp } from './activations';
+import { madd, splat, two } from './common';
 import { narrow } from './products';
 
 /** The steps of `plainExponential`. */
@@ -22,41 +23,6 @@ export function exponentials32(values: usize, n: i32): void {
     // The numbers after the last one stay.
     if (left < 4) result = v128.bitselect(result, value, i32x4.lt_s(i32x4(0, 1, 2, 3), i32x4.splat(left)));
     v128.store(values, result);
-  }
-}
-
-/** Bytes of the numbers that pass through the loops of `decays` together. */
-const PART = 2048;
-/** What one loop of `decays` leaves for the next ones. */
-const COARSE = PANEL + 64, FINE = COARSE + PART, POWER = FINE + PART, SERIES = POWER + PART;
-
-/**
- * The steps of `plainDecay`, for pairs of numbers. One loop would be a chain of steps too long for the processor to overlap
- * with the next ones, and have more constants than registers.
- */
-function decays(values: usize, bytes: usize): void {
-  const lowest = held(-746), near = held(-0.3465735912322998), log2e = held(Math.LOG2E), half = held(-0.5);
-  const ofCoarse = held(0.6931471803691238), ofFine = held(1.9082149292705877e-10);
-  // A whole number plus 2^52 is in the last bits.
-  const bias = held(4503599627370496.0 + 1023 + 64);
-  for (let at: usize = 0; at < bytes; at += 16) {
-    const x = f64x2.pmax(v128.load(values + at), lowest);
-    const k = v128.and(f64x2.trunc(madd<f64>(half, x, log2e)), f64x2.le(x, near));
-    v128.store(at, f64x2.sub(x, f64x2.mul(k, ofCoarse)), COARSE); v128.store(at, f64x2.mul(k, ofFine), FINE);
-    v128.store(at, i64x2.shl(f64x2.add(k, bias), 52), POWER);
-  }
-  const c0 = held(0.16666666666666602), c1 = held(-0.0027777777777015593), c2 = held(0.00006613756321437934);
-  const c3 = held(-0.0000016533902205465252), c4 = held(4.1381367970572385e-8);
-  for (let at: usize = 0; at < bytes; at += 16) {
-    const r = f64x2.sub(v128.load(at, COARSE), v128.load(at, FINE)), t = f64x2.mul(r, r);
-    v128.store(at, f64x2.sub(r, f64x2.mul(t, madd<f64>(c0, t, madd<f64>(c1, t, madd<f64>(c2, t, madd<f64>(c3, t, c4)))))), SERIES);
-  }
-  const tiny = held(-3.725290298461914e-9), one = held(1), twice = held(2), back = held(5.421010862427522e-20);
-  for (let at: usize = 0; at < bytes; at += 16) {
-    const coarse = v128.load(at, COARSE), fine = v128.load(at, FINE), c = v128.load(at, SERIES);
-    const ratio = v128.and(f64x2.div(f64x2.mul(f64x2.sub(coarse, fine), c), f64x2.sub(twice, c)), f64x2.le(v128.load(values + at), tiny));
-    const ofRest = f64x2.sub(one, f64x2.sub(f64x2.sub(fine, ratio), coarse));
-    v128.store(values + at, f64x2.mul(f64x2.mul(ofRest, v128.load(at, POWER)), back));
   }
 }
 
@@ -81,7 +47,7 @@ function crossEntropyRows<T>(scores: usize, labels: usize, to: usize, nRows: i32
     const count = min(atOnce, nRows - first), end = <usize>LISTS + <usize>count * row, offset = <usize>(first * n) * size;
     subtractLargest<T>(scores + offset, LISTS, count, n);
     store<f64>(end, 0);
-    for (let p: usize = LISTS; p < end; p += PART) decays(p, min<usize>(PART, end - p));
+    exp(LISTS, LISTS, count * n);
     for (let from: usize = LISTS; from < end; from += row, labels += size) {
       let sum: f64 = 0, p = from;
       for (; p < from + row; p += 8) sum += load<f64>(p);
@@ -128,7 +94,7 @@ function crossEntropyTerms<T>(scores: usize, labels: usize, pairs: usize, nRows:
     nCorrect += <i32>(<u32>i32x4.extract_lane(best, 0) == label);
     store<f64>(pairs + 16 * r, label < <u32>n ? load<f64>(shifted + <usize>r * row + 8 * label) : NaN, 8);
   }
-  for (let p = shifted; p < end; p += PART) decays(p, min<usize>(PART, end - p));
+  exp(shifted, shifted, nRows * n);
   for (let p = shifted; p < end; pairs += 16) {
     let sum: f64 = 0;
     for (const last = p + row; p < last; p += 8) sum += load<f64>(p);

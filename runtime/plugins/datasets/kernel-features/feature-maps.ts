@@ -1,7 +1,6 @@
 /** Three ways to choose features whose products approximate a Gaussian kernel. */
 import type { Dataset } from '../../../api/oracles.ts';
 import type { RandomStream } from '../../../api/random.ts';
-import { rowViews } from '../../../training/index.ts';
 import { createWhitening, drawSamples, type FeatureMap, kernelMatrix, project } from './gaussian-kernel.ts';
 
 /** Candidates for each optimized frequency. */
@@ -10,6 +9,8 @@ export const POOL_FACTOR = 10;
 export const LEVERAGE_ROWS = 300;
 /** Keeps the kernel matrix of equal samples positive definite. */
 const JITTER = 1e-10;
+/** Candidates whose cosines and sines are whitened together. */
+const FREQUENCIES_AT_ONCE = 16;
 
 interface Setting {
   readonly train: Dataset;
@@ -39,14 +40,10 @@ function optimized(setting: Setting): FeatureMap {
   const pool = drawFrequencies(setting, POOL_FACTOR * count);
   const samples = drawSamples(train, LEVERAGE_ROWS, random);
   const whiten = createWhitening(samples, gamma, Math.max(JITTER, samples.nSamples * epsilon));
-  const leverageOf = (z: Float64Array): number => {
-    whiten(z);
-    return z.reduce((sum, value) => sum + value * value, 0);
-  };
-  const leverages = pool.map((frequency) => {
-    const angles = project(samples, frequency);
-    return leverageOf(angles.map(Math.cos)) + leverageOf(angles.map(Math.sin));
-  });
+  const leverages: number[] = [];
+  for (let from = 0; from < pool.length; from += FREQUENCIES_AT_ONCE) {
+    leverages.push(...leveragesOf(pool.slice(from, from + FREQUENCIES_AT_ONCE), samples, whiten));
+  }
   const total = leverages.reduce((a, b) => a + b);
   // Systematic sampling is unbiased, and wastes few columns on duplicates.
   const offset = random.uniform();
@@ -59,12 +56,30 @@ function optimized(setting: Setting): FeatureMap {
   return fourierMap(waves, nColumns);
 }
 
+function leveragesOf(
+  frequencies: readonly Float64Array[],
+  samples: Dataset,
+  whiten: (rows: Float64Array) => void,
+): number[] {
+  const n = samples.nSamples;
+  const rows = new Float64Array(2 * frequencies.length * n);
+  for (const [k, frequency] of frequencies.entries()) {
+    const angles = project(samples, frequency);
+    rows.set(angles.map(Math.cos), 2 * k * n);
+    rows.set(angles.map(Math.sin), (2 * k + 1) * n);
+  }
+  whiten(rows);
+  const squaredNorm = (row: number): number =>
+    rows.subarray(row * n, (row + 1) * n).reduce((sum, value) => sum + value * value, 0);
+  return frequencies.map((_, k) => squaredNorm(2 * k) + squaredNorm(2 * k + 1));
+}
+
 function nystroem({ train, nColumns, gamma, random }: Setting): FeatureMap {
   const centers = drawSamples(train, nColumns, random);
   const whiten = createWhitening(centers, gamma, JITTER);
   return (samples) => {
     const features = kernelMatrix(samples, centers, gamma);
-    for (const row of rowViews(nColumns)(features)) whiten(row);
+    whiten(features);
     return features;
   };
 }

@@ -2,6 +2,7 @@
 import { CholeskyDecomposition, Matrix } from 'ml-matrix';
 import type { Dataset } from '../../../api/oracles.ts';
 import type { RandomStream } from '../../../api/random.ts';
+import { addProduct, copyNumbers, createWorkspace, mapNumbers, transpose } from '../../../base/index.ts';
 import { featureMatrix, rowViews, subsetOf } from '../../../training/index.ts';
 
 /** Returns a row of new features for each sample. */
@@ -30,8 +31,9 @@ export function kernelMatrix(samples: Dataset, centers: Dataset, gamma: number):
   const kernel = new Float64Array(samples.nSamples * centers.nSamples);
   for (const [j, center] of rowViews(centers.nFeatures)(centers.features).entries()) {
     const distances = squaredDistances(samples, center);
-    for (let i = 0; i < distances.length; i++) kernel[i * centers.nSamples + j] = Math.exp(-gamma * distances[i]);
+    for (let i = 0; i < distances.length; i++) kernel[i * centers.nSamples + j] = -gamma * distances[i];
   }
+  mapNumbers('exp', kernel, kernel, 0, kernel.length);
   return kernel;
 }
 
@@ -59,18 +61,32 @@ function squaredDistances(samples: Dataset, center: Float64Array): Float64Array 
   });
 }
 
-/** Returns a function that replaces z by `L^-1 z`, where `L L^T` is the kernel matrix of the centers plus `ridge I`. */
-export function createWhitening(centers: Dataset, gamma: number, ridge: number): (z: Float64Array) => void {
+/** Vectors that are whitened together. */
+const BLOCK = 32;
+
+/** Returns a function that replaces each row z by `L^-1 z`, where `L L^T` is the kernel matrix of the centers plus `ridge I`. */
+export function createWhitening(centers: Dataset, gamma: number, ridge: number): (rows: Float64Array) => void {
   const n = centers.nSamples;
   const kernel = kernelMatrix(centers, centers, gamma);
   for (let i = 0; i < n; i++) kernel[i * n + i] += ridge;
   const { lowerTriangularMatrix } = new CholeskyDecomposition(Matrix.from1DArray(n, n, kernel));
-  const lower = Float64Array.from(lowerTriangularMatrix.to1DArray());
-  return (z) => {
-    for (let i = 0; i < n; i++) {
-      let rest = z[i];
-      for (let j = 0; j < i; j++) rest -= lower[i * n + j] * z[j];
-      z[i] = rest / lower[i * n + i];
+  const negated = Float64Array.from(lowerTriangularMatrix.neg().to1DArray());
+  const workspace = createWorkspace({ factors: n, block: BLOCK * n, columns: n * BLOCK });
+  return (rows) => {
+    const { factors, block, columns } = workspace();
+    for (let from = 0; from < rows.length; from += BLOCK * n) {
+      const count = Math.min(BLOCK, (rows.length - from) / n);
+      const solved = { of: columns, row: count };
+      copyNumbers(rows, from, block, 0, count * n);
+      transpose({ of: block, row: n }, solved, count, n);
+      for (let i = 0; i < n; i++) {
+        copyNumbers(negated, i * n, factors, 0, i);
+        addProduct({ of: columns, from: i * count, row: count }, { of: factors, row: n }, solved, 1, i, count);
+        const diagonal = -negated[i * n + i];
+        for (let k = i * count; k < (i + 1) * count; k++) columns[k] /= diagonal;
+      }
+      transpose(solved, { of: block, row: n }, n, count);
+      copyNumbers(block, 0, rows, from, count * n);
     }
   };
 }

@@ -4,6 +4,7 @@
  */
 import type { Action } from '../../../api/group.ts';
 import type { EnergyOracle } from '../../../api/oracles.ts';
+import { mapNumbers } from '../../../base/index.ts';
 
 export function createEnergy(
   hidden: number,
@@ -15,13 +16,20 @@ export function createEnergy(
   const back = new Float64Array(2);
   const tightness = 1 / (base * base);
   const share = 1 / action.size;
+  const active = new Float64Array(hidden);
+  /** Writes the image of the point under group element `g`, and the activations there. */
+  function activate(x: Float64Array, point: Float64Array, g: number): void {
+    action.apply(g, point, 0, image, 0);
+    for (let j = 0; j < 4 * hidden; j += 4) active[j >> 2] = x[j] * image[0] + x[j + 1] * image[1] + x[j + 2];
+    mapNumbers('tanh', active, active, 0, hidden);
+  }
   return {
     value(x, point) {
       let sum = 0;
       for (let g = 0; g < action.size; g++) {
-        action.apply(g, point, 0, image, 0);
+        activate(x, point, g);
         for (let j = 0; j < 4 * hidden; j += 4) {
-          sum += x[j + 3] * Math.tanh(x[j] * image[0] + x[j + 1] * image[1] + x[j + 2]);
+          sum += x[j + 3] * active[j >> 2];
         }
       }
       return 0.5 * tightness * (point[0] * point[0] + point[1] * point[1]) + share * sum;
@@ -30,10 +38,10 @@ export function createEnergy(
       out[0] = tightness * point[0];
       out[1] = tightness * point[1];
       for (let g = 0; g < action.size; g++) {
-        action.apply(g, point, 0, image, 0);
+        activate(x, point, g);
         pull.fill(0);
         for (let j = 0; j < 4 * hidden; j += 4) {
-          const t = Math.tanh(x[j] * image[0] + x[j + 1] * image[1] + x[j + 2]);
+          const t = active[j >> 2];
           const slope = x[j + 3] * (1 - t * t);
           pull[0] += slope * x[j];
           pull[1] += slope * x[j + 1];
@@ -45,9 +53,9 @@ export function createEnergy(
     },
     addSlope(x, point, weight, out) {
       for (let g = 0; g < action.size; g++) {
-        action.apply(g, point, 0, image, 0);
+        activate(x, point, g);
         for (let j = 0; j < 4 * hidden; j += 4) {
-          const t = Math.tanh(x[j] * image[0] + x[j + 1] * image[1] + x[j + 2]);
+          const t = active[j >> 2];
           const slope = share * weight * x[j + 3] * (1 - t * t);
           out[j] += slope * image[0];
           out[j + 1] += slope * image[1];

@@ -56,10 +56,13 @@ function partitionAmongOwners(
   const { labels, nSamples } = data;
   if (split === 'shared' || nWorkers === 1) return { count: () => nSamples, at: (_, k) => k };
   const first = (worker: number): number => Math.floor((worker * nSamples) / nWorkers);
-  const inEqualParts = (order: Int32Array): Partition => ({
-    count: (worker) => first(worker + 1) - first(worker),
-    at: (worker, k) => order[first(worker) + k],
-  });
+  const inEqualParts = (order: Int32Array): Partition => {
+    const starts = new Int32Array(nWorkers + 1).map((_, worker) => first(worker));
+    return {
+      count: (worker) => starts[worker + 1] - starts[worker],
+      at: (worker, k) => order[starts[worker] + k],
+    };
+  };
   const indices = (): number[] => Array.from({ length: nSamples }, (_, i) => i);
   switch (split) {
     case 'dealt':

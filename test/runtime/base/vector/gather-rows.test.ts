@@ -4,6 +4,19 @@ import { createGatherRows, createStream, createWorkspace } from '../../../../run
 import { memoryOfKernels } from '../../../../runtime/base/vector/load-kernels.ts';
 
 describe('gathered rows', () => {
+  it('are right for consecutive and scattered rows of narrow and wide tables, before and after these are kept', () => {
+    for (const n of [30, 70]) {
+      const numbers = new Float64Array(4800 * n).map((_, i) => i);
+      const gather = createGatherRows(numbers, n);
+      const { to } = createWorkspace({ to: 1000 * n })();
+      for (const stride of [1, 2, 3, 7, 11, 13, 17, 1, 19]) {
+        const rows = new Int32Array(1000).map((_, k) => (5 + k * stride) % 4800);
+        gather(rows, 0, rows.length, { of: to, row: n });
+        assert(to.every((value, i) => value === rows[Math.floor(i / n)] * n + (i % n)));
+      }
+    }
+  });
+
   it('are those of their data set when small and large ones take turns, and after the memory has grown', () => {
     const random = createStream(1, 0, 'rows');
     const workspace = createWorkspace({ to: 2 + 8 * 12 });

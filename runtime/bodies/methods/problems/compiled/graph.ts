@@ -4,6 +4,7 @@
  */
 import { operandsOf, type SimdTerm, type Statement } from '../../../../base/vector/compile-loops.ts';
 import type { Kernels } from '../../../../base/vector/load-kernels.ts';
+import { kernelMatchesMath } from '../../../../base/vector/matches-math.ts';
 import { applied, type Formula, type Operation } from '../../loops/formula.ts';
 import { loopOf } from '../../loops/generated-loop.ts';
 import { commonShape, isTensor, SCALAR, type Shape } from '../../tensor.ts';
@@ -60,12 +61,16 @@ export class Graph {
     return this.apply(applied(name).operation, terms);
   }
 
-  /** An operation without SIMD instructions, such as `exp`, runs as a JavaScript loop over its stored operands. */
+  /** An operation without SIMD instructions runs over its stored operands, as a kernel or as a JavaScript loop. */
   apply(operation: Operation, args: readonly Term[]): Term {
-    const { simd } = operation;
+    const { simd, name } = operation;
     if (simd?.length === args.length) return { simd, args };
     const out = new Tracer(commonShape(args.flatMap(operandsOf)));
     const operands = args.map((arg) => (arg instanceof Tracer && arg.size === out.size ? arg : this.store(arg, out)));
+    if ((name === 'exp' || name === 'tanh') && kernelMatchesMath(name)) {
+      this.kernel(name, [operands[0], out, out.size], out);
+      return out;
+    }
     const loop = loopOf({ operation, args: operands.map((_, vector): Formula => ({ vector })) });
     const arrays: Float64Array[] = [];
     const run = (): void => {
@@ -105,7 +110,7 @@ export class Graph {
   }
 
   /** Calls a kernel, with pointers in place of the tracers. */
-  kernel(name: 'multiply64' | 'turn64', args: readonly (Tracer | number)[], writes: Tracer): void {
+  kernel(name: 'multiply64' | 'turn64' | 'exp' | 'tanh', args: readonly (Tracer | number)[], writes: Tracer): void {
     const uses = args.filter((arg) => arg instanceof Tracer);
     this.append({ statement: { call: this.kernels[name], args }, uses, writes });
   }
