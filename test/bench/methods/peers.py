@@ -110,7 +110,7 @@ def gossip() -> Metrics:
         a = X[i]
         W = (M @ (W - 0.05 / 16 * (a.transpose(0, 2, 1) @ (softmax(a @ W) - Y[i]))).reshape(64, -1)).reshape(W.shape)
         if s % 150 == 0:
-            out = evaluate(lambda A: A @ W.mean(0), X, Y, T, t)
+            out = evaluate(lambda A, W=W: A @ W.mean(0), X, Y, T, t)
     return out
 
 
@@ -133,7 +133,7 @@ def bgmd() -> Metrics:
                 z = u @ B / u.sum()
             w[block] -= z
             if s % 50 == 0:
-                out = evaluate(lambda A: A @ w.reshape(31, 5), X, Y, T, t)
+                out = evaluate(lambda A, w=w: A @ w.reshape(31, 5), X, Y, T, t)
     return out
 
 
@@ -145,7 +145,7 @@ def feedback() -> Metrics:
         E = 0.1 * (softmax(H @ V + c) - Y) / len(X)
         U, V, c = U - X.T @ (E @ B.T * (1 - H * H)), V - H.T @ E, c - E.sum(0)
         if s % 15 == 0:
-            out = evaluate(lambda A: np.tanh(A @ U) @ V + c, X, Y, T, t)
+            out = evaluate(lambda A, U=U, V=V, c=c: np.tanh(A @ U) @ V + c, X, Y, T, t)
     return out
 
 
@@ -159,6 +159,7 @@ def manifold() -> Metrics:
 
     for _ in range(15):
         A, Z, alpha = forward(X), S, np.full(n, 1 / n)
+        W, b = L[2]
         for k in range(6):
             if k:
                 scores = A[2] @ W + b
@@ -192,11 +193,14 @@ def features() -> Metrics:
     def kernel(A: Array, B: Array) -> Array:
         return np.exp((2 * A @ B.T - (A * A).sum(1)[:, None] - (B * B).sum(1)) / 30)
 
+    def fourier(A: Array, F: Array, weight: Array) -> Array:
+        return np.hstack([g(A @ F[:, :50]) * np.sqrt(weight[:50] / 50) for g in (np.cos, np.sin)])
+
+    def nystroem(A: Array) -> Array:
+        return kernel(A, X[:100]) @ np.linalg.inv(np.linalg.cholesky(kernel(X[:100], X[:100]))).T
+
     for method in "plain", "optimized", "nystroem":
         F, weight = r.normal(size=(30, 500)) / 15**0.5, np.ones(500)
-
-        def f(A: Array) -> Array:
-            return np.hstack([g(A @ F[:, :50]) * np.sqrt(weight[:50] / 50) for g in (np.cos, np.sin)])
 
         if method == "optimized":
             C = X[:300]
@@ -206,16 +210,12 @@ def features() -> Metrics:
             )
             i = r.choice(500, 50, p=q / q.sum())
             F, weight = F[:, i], q.mean() / q[i]
-        if method == "nystroem":
-
-            def f(A: Array) -> Array:
-                return kernel(A, X[:100]) @ np.linalg.inv(np.linalg.cholesky(kernel(X[:100], X[:100]))).T
-
-        A, B, W, step = biased(f(X)), biased(f(T)), np.zeros((101, 5)), adam()
+        A, B = (biased(nystroem(D) if method == "nystroem" else fourier(D, F, weight)) for D in (X, T))
+        W, step = np.zeros((101, 5)), adam()
         for s in range(1, 151):
             W -= 0.1 * step(A.T @ (softmax(A @ W) - Y) / len(A))
             if s % 7 == 3:
-                out = evaluate(lambda A: A @ W, A, Y, B, t)
+                out = evaluate(lambda A, W=W: A @ W, A, Y, B, t)
     return out
 
 

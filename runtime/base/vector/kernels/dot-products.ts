@@ -42,16 +42,14 @@ export function addDotProducts(c: usize, a: usize, b: usize, nRows: i32, nInner:
         low01 = madd<f64>(low01, x0, y1);
         low10 = madd<f64>(low10, x1, y0);
         low11 = madd<f64>(low11, x1, y1);
-      }
-      for (let at: usize = 16; at < whole; at += 32) {
-        const x0 = v128.load(a0 + at);
-        const x1 = v128.load(a1 + at);
-        const y0 = v128.load(b0 + at);
-        const y1 = v128.load(b1 + at);
-        high00 = madd<f64>(high00, x0, y0);
-        high01 = madd<f64>(high01, x0, y1);
-        high10 = madd<f64>(high10, x1, y0);
-        high11 = madd<f64>(high11, x1, y1);
+        const x2 = v128.load(a0 + at, 16);
+        const x3 = v128.load(a1 + at, 16);
+        const y2 = v128.load(b0 + at, 16);
+        const y3 = v128.load(b1 + at, 16);
+        high00 = madd<f64>(high00, x2, y2);
+        high01 = madd<f64>(high01, x2, y3);
+        high10 = madd<f64>(high10, x3, y2);
+        high11 = madd<f64>(high11, x3, y3);
       }
       for (let at: usize = whole; at < row; at += 8) {
         const x0 = v128.load64_zero(a0 + at);

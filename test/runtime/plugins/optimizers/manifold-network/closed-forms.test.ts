@@ -65,6 +65,8 @@ describe('a hidden layer', () => {
 });
 
 describe('weights of samples', () => {
+  const weightsOf = (f: readonly number[], nActive: number) => [...simplexWeights(new Float64Array(f), nActive)];
+
   it('minimize their objective on the simplex, with the given number of positive weights', () => {
     for (const [n, k] of [
       [12, 5],
@@ -73,7 +75,7 @@ describe('weights of samples', () => {
       [2, 1],
     ]) {
       const f = Array.from({ length: n }, () => random.uniform() * 10);
-      const alpha = simplexWeights(f, k);
+      const alpha = weightsOf(f, k);
       const lambda = simplexPenalty(
         f.toSorted((a, b) => a - b),
         k,
@@ -88,11 +90,11 @@ describe('weights of samples', () => {
   });
 
   it('are equal for equally well fitted samples, and accept any number of active samples', () => {
-    assert.deepEqual(simplexWeights([1, 1, 1, 1], 2), [0.25, 0.25, 0.25, 0.25]);
-    assert.deepEqual(simplexWeights([0, 0, 5], 1), [0.5, 0.5, 0]);
-    assert.deepEqual(simplexWeights([3], 1), [1]);
-    assert.deepEqual(simplexWeights([1, 2], 9), [1, 0]);
-    assert.deepEqual(simplexWeights([2, 1], 0), [0, 1]);
+    assert.deepEqual(weightsOf([1, 1, 1, 1], 2), [0.25, 0.25, 0.25, 0.25]);
+    assert.deepEqual(weightsOf([0, 0, 5], 1), [0.5, 0.5, 0]);
+    assert.deepEqual(weightsOf([3], 1), [1]);
+    assert.deepEqual(weightsOf([1, 2], 9), [1, 0]);
+    assert.deepEqual(weightsOf([2, 1], 0), [0, 1]);
   });
 });
 
