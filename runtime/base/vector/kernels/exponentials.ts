@@ -3,7 +3,7 @@
 // @ts-nocheck: AssemblyScript has types and functions that TypeScript does not know.
 
 import { LISTS } from '../reserved';
-import { exp } from './activations';
+import { decays } from './activations';
 import { madd, splat, two } from './common';
 import { narrow } from './products';
 
@@ -47,7 +47,7 @@ function crossEntropyRows<T>(scores: usize, labels: usize, to: usize, nRows: i32
     const count = min(atOnce, nRows - first), end = <usize>LISTS + <usize>count * row, offset = <usize>(first * n) * size;
     subtractLargest<T>(scores + offset, LISTS, count, n);
     store<f64>(end, 0);
-    exp(LISTS, LISTS, count * n);
+    decays(LISTS, LISTS, count * n);
     for (let from: usize = LISTS; from < end; from += row, labels += size) {
       let sum: f64 = 0, p = from;
       for (; p < from + row; p += 8) sum += load<f64>(p);
@@ -94,7 +94,7 @@ function crossEntropyTerms<T>(scores: usize, labels: usize, pairs: usize, nRows:
     nCorrect += <i32>(<u32>i32x4.extract_lane(best, 0) == label);
     store<f64>(pairs + 16 * r, label < <u32>n ? load<f64>(shifted + <usize>r * row + 8 * label) : NaN, 8);
   }
-  exp(shifted, shifted, nRows * n);
+  decays(shifted, shifted, nRows * n);
   for (let p = shifted; p < end; pairs += 16) {
     let sum: f64 = 0;
     for (const last = p + row; p < last; p += 8) sum += load<f64>(p);
