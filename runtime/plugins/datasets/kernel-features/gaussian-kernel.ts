@@ -69,6 +69,8 @@ export function createWhitening(centers: Dataset, gamma: number, ridge: number):
   const n = centers.nSamples;
   const kernel = kernelMatrix(centers, centers, gamma);
   for (let i = 0; i < n; i++) kernel[i * n + i] += ridge;
+  // The distance of two sparse samples can depend on their order in the last bit.
+  for (let i = 0; i < n; i++) for (let j = 0; j < i; j++) kernel[j * n + i] = kernel[i * n + j];
   const { lowerTriangularMatrix } = new CholeskyDecomposition(Matrix.from1DArray(n, n, kernel));
   const negated = Float64Array.from(lowerTriangularMatrix.neg().to1DArray());
   const workspace = createWorkspace({ factors: n, block: BLOCK * n, columns: n * BLOCK });
