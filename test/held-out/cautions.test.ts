@@ -65,6 +65,16 @@ describe('the answer of a training', () => {
     });
   }
 
+  it('judges a mean over an axis by that mean, and not by its luckiest point', async () => {
+    const points =
+      'softmaxRegression(iris) with sgd(lr) across workers(4, corrupted: share, attack: bitFlip) for 30 steps';
+    const sweep = `${points}\nvary lr = [0.1, 0.3]\nvary share = [0%, 25%, 50%, 75%]`;
+    const codesWith = (fold: string): Promise<readonly string[]> =>
+      refereedCodes(`${sweep}\nlet score = ${fold}(testAccuracy, over: share)\nchart bar(x: lr, y: score)`);
+    assert.ok((await codesWith('mean')).includes('constant'));
+    assert.ok(!(await codesWith('max')).includes('constant'));
+  });
+
   it('shows the test metrics in the headline, the table and the curves', async () => {
     const { report } = run(await planned(CASES[0][1]));
     assert.match(String(headlineOf(report).answer), /loss falls .* 30 test samples, the testAccuracy .* testLoss/);

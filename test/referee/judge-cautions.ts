@@ -28,10 +28,15 @@ export const CAUTION_RULES: Readonly<Record<string, DataRule>> = {
   'training/constant'({ data = {} }, { trials, expect }) {
     const metric = data.metric === 'testLoss' ? 'testLoss' : 'testAccuracy';
     const errorOf = (value: number): number => (metric === 'testLoss' ? value : 1 - value);
+    const over = [data.over ?? []].flat();
+    const averagedWith = ({ runs: [{ axes }] }: Point): readonly Point[] =>
+      trials.filter(({ runs }) =>
+        Object.keys(axes).every((name) => over.includes(name) || runs[0].axes[name] === axes[name]),
+      );
     const [best] = trials
       .map((point) => {
         const { nSamples = NaN, [metric]: constant = NaN } = point.runs[0].constant ?? {};
-        const value = meanAt(point, metric);
+        const value = mean((data.over ? averagedWith(point) : [point]).map((one) => meanAt(one, metric)));
         return { value, constant, nSamples, ratio: errorOf(value) / errorOf(constant) };
       })
       .filter(({ ratio }) => !Number.isNaN(ratio))

@@ -1,5 +1,7 @@
 /** Warns if even the best point predicts the test samples no better than a constant. */
+import type { Expr } from '../../api/expr.ts';
 import type { Note } from '../../api/note.ts';
+import type { SummaryRecord } from '../../api/run.ts';
 import { warningNote } from '../../base/notes/note.ts';
 import { counted, rounded } from '../answers/words.ts';
 import { type FinishedPoint, meanOf, ranked } from '../results/finished-points.ts';
@@ -8,26 +10,46 @@ import type { TestMetric } from './test-metrics.ts';
 /** A model with this fraction of the constant's error is hardly better. */
 const HARDLY_BETTER = 0.95;
 
-/** Classes go by accuracy unless `asked` is the test loss, because an overconfident model can still be useful. */
+/**
+ * Classes go by accuracy unless `asked` is the test loss, because an overconfident model can still be useful.
+ * The axes over which the `criterion` takes a mean count like seeds, so that one lucky draw does not hide the caution.
+ */
 export function constantCaution(
   points: readonly FinishedPoint[],
   metrics: readonly TestMetric[],
   asked: string,
+  criterion: Expr | undefined,
 ): Note | undefined {
   const hasClasses = points.every(({ runs }) => runs[0].constant?.testAccuracy !== undefined);
   const metric = hasClasses && asked !== 'testLoss' ? 'testAccuracy' : 'testLoss';
-  const [best] = metrics.includes(metric) ? ranked(points, (point) => relativeError(point, metric)) : [];
+  const hasOneConstant = new Set(points.map(({ runs }) => runs[0].constant?.[metric])).size === 1;
+  const isMean = hasOneConstant && criterion?.op === 'fold' && criterion.fn === 'mean';
+  const over = isMean ? [criterion.over ?? []].flat() : [];
+  const candidates = over.length > 0 ? pooled(points, over) : points;
+  const [best] = metrics.includes(metric) ? ranked(candidates, (point) => relativeError(point, metric)) : [];
   if (!best || best.value < HARDLY_BETTER) return undefined;
   const { nSamples = 0, [metric]: constant = 0 } = best.runs[0].constant ?? {};
   const value = Number(meanOf(best, metric));
   const ofLoss = best.runs[0].constant?.testAccuracy === undefined ? 'the mean label' : 'the class frequencies';
   const guess = metric === 'testAccuracy' ? 'the most frequent class' : ofLoss;
-  const verdict = `${points.length > 1 ? 'Even the best point' : 'The model'} is ${best.value < 1 - 1e-9 ? 'hardly' : 'no'} better than a constant`;
+  const verdict = `${candidates.length > 1 ? 'Even the best point' : 'The model'} is ${best.value < 1 - 1e-9 ? 'hardly' : 'no'} better than a constant`;
   return warningNote(
     'training/constant',
-    `${verdict}: its ${metric} on ${counted(nSamples, 'sample')} is ${rounded(value)}, and always predicting ${guess} gives ${rounded(constant)}.`,
-    { metric, value, constant, nSamples },
+    `${verdict}: its ${metric} on ${counted(nSamples, 'sample')} is ${rounded(value)}${over.length > 0 ? ' on average' : ''}, and always predicting ${guess} gives ${rounded(constant)}.`,
+    { metric, value, constant, nSamples, ...(over.length > 0 && { over }) },
   );
+}
+
+/** Joins the runs of points that differ only in the axes `over`. */
+function pooled(points: readonly FinishedPoint[], over: readonly string[]): readonly FinishedPoint[] {
+  const groups = new Map<string, { readonly point: number; readonly runs: SummaryRecord[] }>();
+  for (const { point, runs } of points) {
+    const key = JSON.stringify(Object.entries(runs[0].axes).filter(([name]) => !over.includes(name)));
+    const group = groups.get(key) ?? { point, runs: [] };
+    group.runs.push(...runs);
+    groups.set(key, group);
+  }
+  return [...groups.values()];
 }
 
 /** 0 for a point without a reference, because it may be good. */
