@@ -30,12 +30,10 @@ export const EDITING: readonly Picture[] = [
       const text = exampleIn('docs/tutorial/first-collective.md', 'formula').replace('r + 1 - s', 'r - s');
       await openText(stage, 'ring.syncline', text);
       await page.locator('.squiggly-error').first().waitFor();
-      await workbench.putCursorBehind('copy (r - s) ', { line: 'copy' });
-      await workbench.command('Show or Focus Hover');
-      await page.locator('.monaco-hover:visible', { hasText: 'expected the contribution' }).waitFor();
-      await capture(page.locator('.editor-instance'), file, {
-        downTo: page.locator('.view-line', { hasText: 'experiment' }),
-      });
+      await workbench.command('Go to Next Problem (Error, Warning, Info)');
+      const message = page.locator('.marker-widget');
+      await message.waitFor();
+      await capture(page.locator('.editor-instance'), file, { downTo: message });
     },
   },
   {
