@@ -1,35 +1,20 @@
 /**
  * Every example of the repository is checked and run completely: its claims hold, and its sentences equal their
- * reference. A reduced run makes the first run of each experiment in a few examples instead. A complete run does so
- * for three quarters of the experiments in the longest reproductions of papers, which repeat a method with many seeds.
+ * reference. A reduced run makes the first run of each experiment in a few examples instead.
  */
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import type { PlannedFile } from '../../runtime/api/plan.ts';
 import { createExperimentRun } from '../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
-import { assertReference, assertReferenceSection } from '../references/assert-reference.ts';
+import { assertReference } from '../references/assert-reference.ts';
 import { reportsText } from '../references/report-text.ts';
-import { IS_EXHAUSTIVE, IS_REDUCED, sampleGenerated } from '../size.ts';
+import { IS_REDUCED } from '../size.ts';
 import { analyzedExample } from './analyzed-example.ts';
 import { assertClaims } from './assert-claims.ts';
 
 const files = readdirSync('examples').filter((name) => name.endsWith('.syncline'));
 const QUICK = ['getting-started', 'multitree', 'staleness'].map((name) => `${name}.syncline`);
-/** Each takes more than 12 CPU seconds. */
-const LONGEST = [
-  'async-momentum-pca',
-  'bgmd',
-  'equivariant-svgd',
-  'feedback-alignment',
-  'label-noise',
-  'manifold-network',
-  'optimized-random-features',
-  'relu-teacher-student',
-].map((name) => `${name}.syncline`);
-const RUNS_ALL = IS_EXHAUSTIVE || process.argv.includes('--update-references');
-
-const referenceOf = (file: string): string => `examples/${file.replace('.syncline', '')}`;
 
 function assertFirstRuns({ plan }: PlannedFile): void {
   for (const experiment of plan.experiments.filter(({ search }) => !search)) {
@@ -38,20 +23,10 @@ function assertFirstRuns({ plan }: PlannedFile): void {
   }
 }
 
-function checkedReportsText(planned: PlannedFile): string {
+function assertReports(file: string, planned: PlannedFile): void {
   const reports = assertClaims(planned, builtinCatalog);
   for (const { charts } of reports) assert.ok(charts.length > 0);
-  return reportsText(reports);
-}
-
-function assertSample(file: string, planned: PlannedFile): void {
-  const sampled = sampleGenerated(planned.plan.experiments, { reduced: 4, complete: 4 });
-  for (const experiment of planned.plan.experiments) {
-    const alone = { ...planned, plan: { ...planned.plan, experiments: [experiment] } };
-    if (sampled.includes(experiment))
-      assertReferenceSection(referenceOf(file), experiment.name, checkedReportsText(alone));
-    else assertFirstRuns(alone);
-  }
+  assertReference(`examples/${file.replace('.syncline', '')}`, reportsText(reports));
 }
 
 describe('examples', () => {
@@ -64,8 +39,7 @@ describe('examples', () => {
       assert.deepEqual(issues, []);
       assert.ok(planned);
       if (IS_REDUCED) assertFirstRuns(planned);
-      else if (LONGEST.includes(file) && !RUNS_ALL) assertSample(file, planned);
-      else assertReference(referenceOf(file), checkedReportsText(planned));
+      else assertReports(file, planned);
     });
   }
 });

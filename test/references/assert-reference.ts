@@ -26,27 +26,11 @@ export function assertReference(name: string, output: string): void {
     writeFileSync(file, text);
     return;
   }
-  assert.equal(actual, expected, differsFrom(file));
+  assert.equal(actual, expected, `the output differs from ${file}; if that is intended, run \`npm run references\``);
 }
-
-/** The same for the output of one experiment in such a file. It updates nothing. */
-export function assertReferenceSection(name: string, experiment: string, output: string): void {
-  const file = `test/references/${name}.txt`;
-  const expected = sectionsOf(readFileSync(file, 'utf8')).find((one) => one.startsWith(`experiment ${experiment}\n`));
-  assert.equal(
-    withoutRoundingErrors(withoutResults(output, SENSITIVE[name] ?? [])).trimEnd(),
-    withoutRoundingErrors(expected ?? '').trimEnd(),
-    differsFrom(file),
-  );
-}
-
-const differsFrom = (file: string): string =>
-  `the output differs from ${file}; if that is intended, run \`npm run references\``;
-
-const sectionsOf = (text: string): readonly string[] => text.split(/^(?=experiment )/m);
 
 function withoutResults(text: string, experiments: readonly string[]): string {
-  const sections = sectionsOf(text).map((section) => {
+  const sections = text.split(/^(?=experiment )/m).map((section) => {
     const isSensitive = experiments.some((name) => section.startsWith(`experiment ${name}\n`));
     return isSensitive ? section.replace(/^ +(answer|warning|sentence|table|holds)\b.*\n/gm, '') : section;
   });
