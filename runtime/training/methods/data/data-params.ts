@@ -84,12 +84,17 @@ export interface Sampler {
   draw(worker: number, random: RandomStream, k: number): number;
 }
 
+interface FullBatchTest {
+  /** Whether the next gradient of every worker draws all samples, in their order. */
+  readonly drawsAll: () => boolean;
+}
+
 /** Distributes the samples over the workers. If their parts are equal, the mean over the workers is the mean over all samples. */
 export function createSampler(
   data: Dataset,
   { batch, split, concentration = MIXTURE_PARAMS.concentration.default }: Sampling,
   setting: ProblemSetting,
-): Sampler & Partition & Required<Pick<LocalData, 'select'>> {
+): Sampler & FullBatchTest & Partition & Required<Pick<LocalData, 'select'>> {
   const { count, at } = partitionOf(data, split, concentration, setting);
   let selected: SampleSelection = batch;
   return {
@@ -100,6 +105,7 @@ export function createSampler(
       if (typeof selected !== 'number') return at(worker, selected[k]);
       return at(worker, selected === 0 ? k : drawSample(random, count(worker)));
     },
+    drawsAll: () => selected === 0 && split === 'shared',
     select(selection) {
       selected = selection ?? batch;
     },
