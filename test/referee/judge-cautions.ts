@@ -28,7 +28,7 @@ export const CAUTION_RULES: Readonly<Record<string, DataRule>> = {
   'training/constant'({ data = {} }, { trials, expect }) {
     const metric = data.metric === 'testLoss' ? 'testLoss' : 'testAccuracy';
     const errorOf = (value: number): number => (metric === 'testLoss' ? value : 1 - value);
-    const over = [data.over ?? []].flat();
+    const over = String(data.over).split(', ');
     const averagedWith = ({ runs: [{ axes }] }: Point): readonly Point[] =>
       trials.filter(({ runs }) =>
         Object.keys(axes).every((name) => over.includes(name) || runs[0].axes[name] === axes[name]),

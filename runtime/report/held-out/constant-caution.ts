@@ -36,7 +36,7 @@ export function constantCaution(
   return warningNote(
     'training/constant',
     `${verdict}: its ${metric} on ${counted(nSamples, 'sample')} is ${rounded(value)}${over.length > 0 ? ' on average' : ''}, and always predicting ${guess} gives ${rounded(constant)}.`,
-    { metric, value, constant, nSamples, ...(over.length > 0 && { over }) },
+    { metric, value, constant, nSamples, ...(over.length > 0 && { over: over.join(', ') }) },
   );
 }
 
