@@ -68,7 +68,9 @@ describe('syncline test --reseed', () => {
         ['failed', 'passed'],
       );
       assert.deepEqual(cases[0].reseeded, { nHeld, nSets: 6, failingSeeds });
-      assert.ok(cases[0].detail.endsWith(`point; holds in ${nHeld} of 6, and fails with --seed ${failingSeeds[0]}`));
+      assert.deepEqual(cases[0].detail.split('; ').slice(1), [
+        `holds in ${nHeld} of 6, and fails with --seed ${failingSeeds[0]}`,
+      ]);
     }),
   );
 

@@ -15,7 +15,7 @@ describe('the model of a run', () => {
     await page.locator('.codelens-decoration a', { hasText: 'Run' }).click();
     const panel = page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
     await panel.locator('.badge[data-state="done"]').waitFor();
-    await panel.locator('tbody tr:visible', { hasText: 'robust' }).last().click();
+    await panel.locator('tbody tr:visible', { hasText: 'BGMD' }).last().click();
     await panel.getByRole('button', { name: 'Save model' }).click();
     await row('Predictions for new rows').waitFor();
     await workbench.shoot('model-1-tables');
