@@ -61,9 +61,11 @@ export async function workingFixes<F extends TriedFix>(
       return same < 0 || left.splice(same, 1).length === 0;
     });
     const isExact = fix.isCertain || fix.isAmbiguous;
+    // Only a text that parses confirms the guess that a keyword was missing.
+    const guessesWord = issue.code === 'syntax' && fix.edits.every((edit) => insertsWord(edit, document));
     const isCaused = ({ code, start, hasLikelyFix }: Located): boolean =>
       code.endsWith('/duplicate') ||
-      (code === 'syntax' && !hasLikelyFix && !isExact) ||
+      (code === 'syntax' && (guessesWord || !hasLikelyFix) && !isExact) ||
       // An exact fix can copy text that has a second mistake, as in `g ** 2 if c else g`.
       (isWritten(start) &&
         !(fix.copiesArguments && start > target && code !== 'syntax') &&
@@ -78,6 +80,11 @@ export async function workingFixes<F extends TriedFix>(
     if (added.length === 0 || (isSure && !added.some(isCaused))) working.push(fix);
   }
   return working;
+}
+
+function insertsWord({ range, newText }: TextEdit, document: TextDocument): boolean {
+  const replaced = document.getText(range);
+  return newText.includes(replaced) && /^ *[a-z]+ *$/.test(newText.replace(replaced, ''));
 }
 
 /**

@@ -111,6 +111,7 @@ describe('quick fixes for random mistakes in examples', () => {
     await fc.assert(fc.asyncProperty(fc.constantFrom(...texts), fc.oneof(misspelt, edit), check), {
       numRuns,
       endOnFailure: true,
+      includeErrorInReport: true,
     });
     assert.ok(nFixes > numRuns / 10, `${nFixes} fixes`);
   });
