@@ -1,7 +1,7 @@
 /** Warns if even the best point predicts the test samples no better than a constant. */
 import type { Expr } from '../../api/expr.ts';
 import type { Note } from '../../api/note.ts';
-import type { SummaryRecord } from '../../api/run.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { warningNote } from '../../base/notes/note.ts';
 import { counted, rounded } from '../answers/words.ts';
 import { type FinishedPoint, meanOf, ranked } from '../results/finished-points.ts';
@@ -42,14 +42,10 @@ export function constantCaution(
 
 /** Joins the runs of points that differ only in the axes `over`. */
 function pooled(points: readonly FinishedPoint[], over: readonly string[]): readonly FinishedPoint[] {
-  const groups = new Map<string, { readonly point: number; readonly runs: SummaryRecord[] }>();
-  for (const { point, runs } of points) {
-    const key = JSON.stringify(Object.entries(runs[0].axes).filter(([name]) => !over.includes(name)));
-    const group = groups.get(key) ?? { point, runs: [] };
-    group.runs.push(...runs);
-    groups.set(key, group);
-  }
-  return [...groups.values()];
+  const groups = groupBy(points, ({ runs }) =>
+    JSON.stringify(Object.entries(runs[0].axes).filter(([name]) => !over.includes(name))),
+  );
+  return [...groups.values()].map((group) => ({ point: group[0].point, runs: group.flatMap(({ runs }) => runs) }));
 }
 
 /** 0 for a point without a reference, because it may be good. */
