@@ -67,7 +67,7 @@ def run_script(connection: socket.socket) -> None:
 
 
 def reap_children(*_: object) -> None:
-    """Waiting for a fork adds its CPU time to that of the server, where `npm test` counts it."""
+    """Waiting for a fork adds its CPU time to the server's time, where `npm test` counts it."""
     with contextlib.suppress(ChildProcessError):
         while os.waitpid(-1, os.WNOHANG)[0]:
             pass
