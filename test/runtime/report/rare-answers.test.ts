@@ -26,6 +26,11 @@ const ANSWERS: Readonly<Record<string, readonly [lines: string, expected: RegExp
     'train quadratic([c]) with sgd(1) for 1 steps\nvary c = [0.1, 0.4, 0.8]',
     /is highest at `c = 0.4`: 0.072, against 0.0405 .* and 0.016/,
   ],
+  // The loss is (1 - lr)^20 / 2.
+  'how many other losses rose': [
+    'train quadratic([1]) with sgd(lr) for 10 steps\nvary lr = [0.5, 2.1, 2.15, 2.2]',
+    /rose from 0.5 at step 0 to 3.36 at step 10; it also rose at 2 other points/,
+  ],
   // 0.5 * 0.9^4
   'the nearest of points that all miss the target': [
     'train quadratic([1], noise: 1e-9) with sgd(lr) until loss <= 0.01 within 2 steps\nvary lr = [0.01, 0.1]\nrepeat 2',

@@ -98,7 +98,8 @@ export function factorsComparison(first: NamedFactors, second: NamedFactors): st
   ).map((name) => `${name} takes ${timeText(slow[name])} against ${timeText(fast[name])}`);
   const short = [slow, fast].filter(({ fallsShort }) => fallsShort).map(({ name }) => `\`${name}\``);
   return [
-    short.length > 0 && `Runs of ${andList(short)} diverge or miss the target, so their time is no time to a result.`,
+    short.length > 0 &&
+      `Runs of ${andList(short)} diverge or miss the target, so their times do not show how long a result takes.`,
     short.length === 0 && slow.score && fast.score && !arriveTogether(slow.score, fast.score)
       ? `${rangesText([slow.name, slow.score], [fast.name, fast.score])} A step of \`${slow.name}\` is ${ratio(stepTime, 'long')}.`
       : `\`${slow.name}\` takes ${total} as \`${fast.name}\`: ${steps}.`,

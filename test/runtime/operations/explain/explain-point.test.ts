@@ -102,6 +102,24 @@ describe('the explanation of a collective', () => {
     assert.match(text, /`ring` leaves 48 of 64 directed links idle, and `multitree` none/);
   });
 
+  it('names the cables with the longest latency', async () => {
+    const far = `topology far() {
+      node n[8]
+      for i in 0 ..< 8 { link n[i] <-> n[(i + 1) mod 8] (bandwidth: 1 GB/s, latency: if i < 5 then 1 ms else 0.1 ms) }
+    }`;
+    const found = await explained('allreduce 8 B on far using ring', far);
+    assert.match(explanationText(found), /^The 5 cables with the longest latency limit it\. With half their latency/);
+  });
+
+  it('says that a single rank takes no time', async () => {
+    const at = async (name: string) => ({
+      ...(await explained(`allreduce 1 MB on switched(${name}, bandwidth: 1 GB/s) using ring`)),
+      name,
+    });
+    assert.equal(explanationText(await at('1')), 'It takes no time.');
+    assert.equal(comparisonText(await at('2'), await at('1')), '`1` takes no time.');
+  });
+
   it('gives the reason for a gap, even if something else limits both points', async () => {
     const at = async (name: string) => ({
       ...(await explained(`allreduce 100 MB on switched(2, bandwidth: ${name}, latency: 100 ms) using ring`)),
