@@ -30,9 +30,9 @@ export type Verdict = (typeof VERDICTS)[number];
 
 /**
  * Why a candidate cannot win: some or all of its seeds missed the target, one diverged, it made less than half of the best
- * improvement, or its plan does not fit in memory.
+ * improvement, its plan does not fit in memory, or a final loss is not finite.
  */
-export const SHORTFALLS = ['partial', 'missed', 'stalled', 'unfit', 'diverged'] as const;
+export const SHORTFALLS = ['partial', 'missed', 'stalled', 'unfit', 'not-finite', 'diverged'] as const;
 export type Shortfall = (typeof SHORTFALLS)[number];
 
 /** Why a verdict on random results is untested: there is one seed, or a statistic without an interval, such as a median. */

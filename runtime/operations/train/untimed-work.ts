@@ -1,4 +1,5 @@
 /** What the compute times of a run leave out or simplify, in sentences for its results. */
+import type { NoteOrText } from '../../api/note.ts';
 import type { Metrics, TrainSpec } from '../../api/run.ts';
 import { checkedBody } from '../../bodies/methods/checks/check-body.ts';
 import { callsIn } from '../../bodies/methods/program.ts';
@@ -10,7 +11,7 @@ const UNKNOWN_ACCELERATOR =
 const AMORTIZED =
   "the optimizer's periodic decompositions are timed as matrix multiplications, spread evenly over the steps";
 
-export function notesOnComputation(spec: TrainSpec, parts: TrainingParts, metrics: Metrics): readonly string[] {
+export function notesOnComputation(spec: TrainSpec, parts: TrainingParts, metrics: Metrics): readonly NoteOrText[] {
   const { problem, optimizer, workers } = parts;
   const { notes = [], timesUpdates } = workers?.descriptor.facts(workers.values) ?? {};
   if (!metrics.computeTime) return notes;

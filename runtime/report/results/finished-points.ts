@@ -1,4 +1,5 @@
 /** The finished points of an experiment with the means of their metrics, for answers and default charts. */
+import type { PointValues } from '../../api/report.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { shortLabels } from '../../charts/drawing/short-labels.ts';
 import type { Results } from './results.ts';
@@ -30,6 +31,9 @@ export function meanOf({ runs }: FinishedPoint, metric: string): number | undefi
   }
   return sum / runs.length;
 }
+
+export const isAt = ({ runs: [{ axes }] }: FinishedPoint, values: PointValues): boolean =>
+  Object.entries(values).every(([name, value]) => (axes[name] ?? null) === value);
 
 export interface RankedPoint extends FinishedPoint {
   readonly value: number;

@@ -1,5 +1,6 @@
 /** The outcome of a run for its search: the values of the goals, and by how much it missed the condition of `until`. */
 
+import { hasNonFiniteLoss } from '../../base/notes/non-finite-loss.ts';
 import type { Expr } from '../../api/expr.ts';
 import { stopConditionOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
@@ -27,7 +28,7 @@ export function judgeTrial(experiment: Experiment, record: TrialRecord): Outcome
   const until = stopConditionOf(run);
   const reached = until && assess(normalForm(until), scope, columns);
   const [ending] = results.outcomesAt(0);
-  const isLost = ending === 'diverged' && !awaitsDivergence(until);
+  const isLost = (ending === 'diverged' && !awaitsDivergence(until)) || hasNonFiniteLoss(record);
   const isMissed = ending === 'missed' || (isLost && typeof record.metrics.elapsedTime === 'number');
   const values = goals.map(({ expr, direction }) => {
     const value = valueIn(() => asNumber(evaluate(normalForm(expr, columns), scope), direction));

@@ -16,14 +16,14 @@ export interface AggregationParts {
 
 export interface RunAggregationMeter extends AggregationMeter {
   readonly state: State;
+  /** Whether counted operations take time. */
+  readonly isTimed: boolean;
   /** NaN after an aggregation that did not count its operations. */
   total(): number;
   /** An aggregator runs before the messages of its step are reported, so its time is added here. */
   endStep(): void;
 }
 
-const NOT_COUNTED =
-  'an aggregator does not count its operations, because it has a body or its plugin has no `flops`: it takes no time, and `aggregationFlops` has no value';
 const SCALED = 'aggregations are counted on the problem, and scaled to the size of `gradient`';
 const OVERLAPPED =
   'under `schedule dataflow`, aggregations are timed at the end of their step, even if their messages have not arrived yet';
@@ -35,6 +35,7 @@ export function createAggregationMeter({ channels, speed, scale, server }: Aggre
   const pending = new Float64Array(everyone.length);
   return {
     state: { aggregationFlops: total },
+    isTimed: speed !== undefined,
     total: () => total[0],
     add(work, workers = everyone) {
       const counted = typeof work === 'number' ? work : (work.flops?.() ?? Number.NaN);
@@ -42,8 +43,8 @@ export function createAggregationMeter({ channels, speed, scale, server }: Aggre
       const flops = fixed + scale * (counted - fixed);
       total[0] += flops;
       if (scale !== 1) notes.add(SCALED);
-      if (Number.isNaN(flops)) notes.add(NOT_COUNTED);
-      else if (server) pending[0] += flops;
+      if (Number.isNaN(flops)) return;
+      if (server) pending[0] += flops;
       else for (const worker of workers) pending[worker] += flops;
     },
     endStep() {

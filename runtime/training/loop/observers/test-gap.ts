@@ -25,7 +25,7 @@ export function createTestGap(run: ObservedRun): TestGap {
   const names = ['steps', ...indices.map((i) => meter.metrics[i].name)];
   function costsAt(step: number): readonly number[] {
     if (!run.isMeasured) meter.measureProgress(step);
-    return [step, ...indices.map((i) => meter.values[i])];
+    return [step, ...indices.map(meter.valueAt)];
   }
   let tested: readonly number[] = [0];
   let samples: (readonly number[])[] = [];
