@@ -30,6 +30,8 @@ export interface IssueData {
   readonly lacksAlgorithm?: true;
   /** Whether a sampler is given a loss instead of its density. */
   readonly lacksPosterior?: true;
+  /** Whether a warning doubts which vertices are ranks. It is omitted if `placed` selects them. */
+  readonly isAboutRanks?: true;
 }
 
 export interface Fix {
@@ -81,6 +83,8 @@ export interface Finding {
   readonly addArgument?: { readonly name: string; readonly text: string };
   /** An alternative to `addArgument`, which becomes the second fix. */
   readonly otherArgument?: { readonly name: string; readonly text: string };
+  /** Any number of alternatives, which become the following fixes. */
+  readonly furtherArguments?: readonly { readonly name: string; readonly text: string }[];
   /** Arguments that solve the problem together. Each is added, or replaces the one of its name. */
   readonly setArguments?: readonly { readonly name: string; readonly text: string }[];
 }

@@ -77,7 +77,7 @@ function withMoved(
   };
 }
 
-function hasChannels(schedule: Schedule): boolean {
+export function hasChannels(schedule: Schedule): boolean {
   const channels = new Set<number>();
   visitRouted(schedule, (chunk, _src, _dst, channel) => channels.add(channel ?? schedule.channelOf?.(chunk) ?? 0));
   return channels.size > 1;

@@ -56,9 +56,17 @@ export function readGraphFile(file: string, speeds: Speeds): GraphFile {
   const content = contentOf(withoutFence(plainBlanks(text.replace(/\r\n?/g, '\n'))));
   const format = GRAPH_FORMATS.find(({ matches }) => matches(content));
   if (!format) throw unknownFormat(content, GRAPH_FORMATS);
+  const graph = format.read(content, speeds);
+  const unusedRanks = speeds.ranks &&
+    !format.takes.includes('ranks') && {
+      code: 'topology/file',
+      message: `\`ranks\` has no effect on ${format.name}, which defines its own ranks`,
+      hint: 'remove `ranks`',
+      param: 'ranks',
+    };
   return {
     format: format.name,
-    graph: format.read(content, speeds),
+    graph: unusedRanks ? { ...graph, findingOnRanks: unusedRanks } : graph,
     takes: format.takes,
     ...(remarks.length > 0 && { remarks }),
   };

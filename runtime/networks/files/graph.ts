@@ -1,4 +1,5 @@
 /** The network that a file describes, in the same form for all formats. */
+import type { Finding } from '../../api/issue.ts';
 
 export interface Graph {
   readonly nRanks: number;
@@ -21,6 +22,8 @@ export interface Graph {
   readonly omittedPcie?: Pick<Graph, 'nSwitches' | 'links'>;
   /** Differences between the file and the network, one sentence each, shown as warnings. */
   readonly notes?: readonly string[];
+  /** An error in the argument `ranks`, or a warning that the argument may be needed. */
+  readonly findingOnRanks?: Finding;
 }
 
 export interface GraphLink {
@@ -36,6 +39,8 @@ export interface GraphLink {
   readonly line: number;
   /** Name of the connection if its format never includes a bandwidth: PCIe. */
   readonly medium?: string;
+  /** An attribute or column that may be its bandwidth, but has no unit. */
+  readonly unitlessSpeed?: string;
 }
 
 /** A link and the opposite one. */

@@ -17,6 +17,7 @@ const findings = v.pipe(
       hint: v.optional(text),
       param: v.optional(text),
       otherArgument: v.optional(v.looseObject({ name: text, text })),
+      furtherArguments: v.optional(v.array(v.looseObject({ name: text, text }))),
       addArgument: v.optional(v.looseObject({ name: text, text })),
     }),
   ),

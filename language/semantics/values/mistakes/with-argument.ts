@@ -16,9 +16,12 @@ const listOf = (args: readonly Wanted[]): string => args.map(({ name, text }) =>
 
 /** `node` is what the issue marks: a kind, its call, or one of its arguments. */
 export function withArguments(node: ast.Expression | ast.Argument, finding: Finding, catalog: Catalog): Fix[] {
-  const { otherArgument, ...first } = finding;
-  if (otherArgument)
-    return [first, { ...first, addArgument: otherArgument }].flatMap((one) => withArguments(node, one, catalog));
+  const { otherArgument, furtherArguments = [], ...first } = finding;
+  const others = [...(otherArgument ? [otherArgument] : []), ...furtherArguments];
+  if (others.length > 0) {
+    const alternatives = [first, ...others.map((addArgument) => ({ ...first, addArgument }))];
+    return alternatives.flatMap((one) => withArguments(node, one, catalog));
+  }
   const wanted = finding.setArguments ?? (finding.addArgument ? [finding.addArgument] : []);
   if (wanted.length === 0) return [];
   const argument = ast.isArgument(node) ? node : ast.isArgument(node.$container) ? node.$container : undefined;

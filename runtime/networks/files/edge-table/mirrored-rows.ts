@@ -3,15 +3,20 @@ import { groupBy } from '../../../base/group-by.ts';
 import type { Graph, GraphLink } from '../graph.ts';
 
 export function withoutMirroredRows(graph: Graph): Graph {
-  const unpaired = new Map<string, GraphLink[]>();
+  /** By direction: a queue of rows, of which the first `nPaired` have found their opposite. */
+  const unpaired = new Map<string, { readonly links: GraphLink[]; nPaired: number }>();
   const omittedLines = new Set<number>();
   let note: string | undefined;
   for (const [link, opposite] of groupBy(graph.links, ({ line }) => line).values()) {
     // A directed row has a single link.
     if (!opposite) continue;
-    const earlier = unpaired.get(`${link.to} ${link.from}`)?.shift();
+    const reversed = unpaired.get(`${link.to} ${link.from}`);
+    const earlier =
+      reversed && reversed.nPaired < reversed.links.length ? reversed.links[reversed.nPaired++] : undefined;
     const key = `${link.from} ${link.to}`;
-    if (!earlier) unpaired.set(key, [...(unpaired.get(key) ?? []), link]);
+    const own = unpaired.get(key) ?? { links: [], nPaired: 0 };
+    unpaired.set(key, own);
+    if (!earlier) own.links.push(link);
     else if (link.bandwidth === undefined) omittedLines.add(link.line);
     else if (earlier.bandwidth === undefined) omittedLines.add(earlier.line);
     else note ??= `line ${link.line} reverses line ${earlier.line}, and counts as a second cable; list each cable once`;

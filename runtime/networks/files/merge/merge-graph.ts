@@ -1,6 +1,6 @@
 /**
  * Merges the switches and cables among which a network spreads its messages. Parallel cables become one with their total
- * bandwidth, and in a fat-tree, each level of a pod becomes one switch.
+ * bandwidth and their largest latency, and in a fat-tree, each level of a pod becomes one switch.
  */
 import type { Merging, NetworkShape } from '../../../api/network.ts';
 import { groupBy } from '../../../base/group-by.ts';
@@ -8,11 +8,14 @@ import type { Graph, GraphLink } from '../graph.ts';
 import { compareSwitches } from './compare-switches.ts';
 import { type SwitchSets, switchSets } from './switch-sets.ts';
 
+/** s: 10 µs, with a margin for rounding. Parallel cables whose latencies differ by more stay apart. */
+const MAX_LATENCY_GAP = 10e-6 * (1 + 1e-9);
+
 export interface MergedGraph extends Pick<NetworkShape, 'mergedUplinks'> {
   readonly graph: Graph;
   /** Absent if nothing was merged. */
   readonly merging?: Merging;
-  /** Per vertex of the given graph: its number in `graph`. Absent if no switches were merged. */
+  /** Per vertex of the given graph: its number if the switches are merged. Absent if none have equivalent paths. */
   readonly mergedVertices?: Int32Array;
 }
 
@@ -33,6 +36,9 @@ export function mergeGraph(listed: Graph): MergedGraph {
 
   const numbers = new Map([...nMembers.keys()].map((set, vertex) => [set, vertex]));
   const mergedVertices = sets.setOf.map((set) => numbers.get(set)!);
+  // Latencies do not change the numbers by which users name switches.
+  if (bundlesOf(listed.links, (vertex) => mergedVertices[vertex]).some(mixesLatencies))
+    return { ...withTrunks, mergedVertices };
   const names = [...nMembers].map(([set, count]) => {
     const name = listed.names?.[set];
     return name && count > 1 ? `${name} and ${count - 1} more` : name;
@@ -55,18 +61,40 @@ export function mergeCables(listed: Graph): MergedGraph {
 
 const hasAllSpeeds = ({ links }: Graph): boolean => links.every(({ bandwidth }) => bandwidth);
 
-function summedLinks(listed: readonly GraphLink[], vertexOf: (vertex: number) => number): readonly GraphLink[] {
-  const links = new Map<string, GraphLink>();
-  for (const link of listed) {
-    const from = vertexOf(link.from);
-    const to = vertexOf(link.to);
-    if (from === to) continue;
-    const key = `${from} ${to}`;
-    const known = links.get(key);
-    links.set(key, { ...(known ?? link), from, to, bandwidth: (known?.bandwidth ?? 0) + link.bandwidth! });
+/** The links between each two different vertices, with the numbers of `vertexOf`. */
+function bundlesOf(listed: readonly GraphLink[], vertexOf: (vertex: number) => number): readonly GraphLink[][] {
+  const between = listed.filter(({ from, to }) => vertexOf(from) !== vertexOf(to));
+  return [...groupBy(between, ({ from, to }) => `${vertexOf(from)} ${vertexOf(to)}`).values()];
+}
+
+const latencyOf = ({ latency = 0 }: GraphLink): number => latency;
+
+/** Splits parallel links into those that act as one, each in ascending order of latency. */
+function byLatency(bundle: readonly GraphLink[]): readonly GraphLink[][] {
+  const groups: GraphLink[][] = [];
+  for (const link of bundle.toSorted((a, b) => latencyOf(a) - latencyOf(b))) {
+    const last = groups.at(-1);
+    if (last && latencyOf(link) - latencyOf(last[0]) <= MAX_LATENCY_GAP) last.push(link);
+    else groups.push([link]);
   }
+  return groups;
+}
+
+/** Whether a merged switch would join cables that must stay apart. Messages could then combine the short ones of different switches. */
+const mixesLatencies = (bundle: readonly GraphLink[]): boolean =>
+  bundle.some(({ from, to }) => from !== bundle[0].from || to !== bundle[0].to) && byLatency(bundle).length > 1;
+
+function summedLinks(listed: readonly GraphLink[], vertexOf: (vertex: number) => number): readonly GraphLink[] {
+  const links = bundlesOf(listed, vertexOf)
+    .flatMap(byLatency)
+    .map((group) => ({
+      ...group.at(-1)!,
+      from: vertexOf(group[0].from),
+      to: vertexOf(group[0].to),
+      bandwidth: group.reduce((sum, { bandwidth }) => sum + bandwidth!, 0),
+    }));
   // A switch with a management host stays apart. The first path must not be the one over it.
-  return [...links.values()].sort((a, b) => b.bandwidth! - a.bandwidth!);
+  return links.sort((a, b) => b.bandwidth - a.bandwidth);
 }
 
 function uplinksOfLeaves(links: readonly GraphLink[], { levels }: SwitchSets): NetworkShape['mergedUplinks'] {

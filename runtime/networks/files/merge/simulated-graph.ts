@@ -6,6 +6,8 @@ import { type MergedGraph, mergeCables, mergeGraph } from './merge-graph.ts';
 export interface MergeValues {
   /** B/s of the links without their own; 0 if it is not given. */
   readonly bandwidth: number;
+  /** s of the links without their own. */
+  readonly latency: number;
   readonly mergeSwitches?: boolean;
   readonly [KEPT_APART]?: KeptApart;
 }
@@ -17,12 +19,16 @@ export interface SimulatedGraph extends MergedGraph {
 
 export function simulatedGraph(read: Graph, values: MergeValues): SimulatedGraph {
   if (!read.unmerged) return { graph: read, canMerge: false };
-  const links = read.unmerged.links.map((link) => ({ ...link, bandwidth: link.bandwidth ?? values.bandwidth }));
+  const links = read.unmerged.links.map((link) => ({
+    ...link,
+    bandwidth: link.bandwidth ?? values.bandwidth,
+    latency: link.latency ?? values.latency,
+  }));
   const listed = { ...read.unmerged, links };
   const { mergedVertices, ...merged } = mergeGraph(listed);
   const canMerge = merged.merging !== undefined;
   if (values.mergeSwitches === false) return { graph: listed, canMerge };
   if (values[KEPT_APART] === 'cables') return { graph: listed, mergedVertices, canMerge };
   if (values[KEPT_APART] === 'switches') return { ...mergeCables(listed), mergedVertices, canMerge };
-  return { ...merged, canMerge };
+  return { ...merged, ...(merged.graph.nSwitches === listed.nSwitches && { mergedVertices }), canMerge };
 }

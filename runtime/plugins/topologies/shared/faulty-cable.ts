@@ -2,7 +2,7 @@
 import type { BoundKind, Params, TopologyDescriptor } from '../../../api/descriptor.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type { Network, NetworkShape } from '../../../api/network.ts';
-import { findUnreachablePair, linksBetween } from '../../../networks/index.ts';
+import { findUnreachablePair, linksBetween, vertexNames } from '../../../networks/index.ts';
 
 export const CABLE_PARAMS = {
   network: {
@@ -39,29 +39,51 @@ const MOST_LINKS = 100_000;
 export function checkEnds(network: Inner, from: number, to: number): readonly Finding[] {
   const { nRanks, nSwitches, nLinks } = shapeOf(network);
   const code = 'value/range';
-  const last = nRanks + nSwitches - 1;
   if (nLinks > MOST_LINKS) {
     const message = `a network with a faulty cable may have ${MOST_LINKS} links, found ${nLinks}`;
     return [{ code, message, param: 'network' }];
   }
+  const whole = builtOf(network);
+  const last = whole.mergedVertices?.reduce((a, b) => Math.max(a, b)) ?? nRanks + nSwitches - 1;
   const wrong = from > last ? 'from' : to > last ? 'to' : undefined;
   if (wrong) {
     const message = `\`${wrong}\` must be at most ${last}, the last rank or switch, found ${wrong === 'to' ? to : from}`;
-    return [{ code, message, param: wrong }];
+    return [{ code, message, ...(wrong === 'to' && { hint: cablesOf(network, whole, from) }), param: wrong }];
   }
-  const whole = builtOf(network);
   if (linksOfCable(whole, from, to).length > 0) return [];
   const message = `there is no cable between ${from} and ${to} in \`${network.label}\``;
   const numbers =
-    nSwitches > 1 ? `switches have the numbers ${nRanks} to ${last}` : `the switch has the number ${last}`;
+    last > nRanks ? `switches have the numbers ${nRanks} to ${last}` : `the switch has the number ${last}`;
   const switches = nSwitches > 0 ? `; ${numbers}` : '';
-  return [{ code, message, hint: `${from} has cables to ${neighboursOf(whole, from)}${switches}`, param: 'to' }];
+  return [{ code, message, hint: `${cablesOf(network, whole, from)}${switches}`, param: 'to' }];
 }
 
-/** The first neighbours of a vertex as text. */
-function neighboursOf({ from, to }: Network, vertex: number): string {
-  const all = [...new Set(to.filter((_, link) => from[link] === vertex))].sort((a, b) => a - b);
-  return `${all.slice(0, 8).join(', ')}${all.length > 8 ? ', …' : ''}`;
+/** The names of results and explanations, by the numbers that `from` and `to` take. `whole` is the built `network`. */
+export function namesOfEnds(network: Inner, { mergedVertices }: Network): (end: number) => string {
+  const nameOf = vertexNames(network);
+  if (!mergedVertices) return nameOf;
+  return (end) => {
+    const nOthers = mergedVertices.filter((merged) => merged === end).length - 1;
+    return `${nameOf(mergedVertices.indexOf(end))}${nOthers > 0 ? ` and ${nOthers} more` : ''}`;
+  };
+}
+
+/** Of ranks and of switches each, so that the hosts of a leaf do not hide its uplinks. */
+const MAX_NEIGHBOURS = 8;
+
+/** The first neighbours of a vertex as a sentence, with their numbers and names. */
+function cablesOf(network: Inner, whole: Network, vertex: number): string {
+  const { shape, from, to, mergedVertices } = whole;
+  const numberOf = (end: number): number => mergedVertices?.[end] ?? end;
+  const nameOf = namesOfEnds(network, whole);
+  const labelOf = (end: number): string => (nameOf(end) === `rank ${end}` ? `${end}` : `${end} (${nameOf(end)})`);
+  const heads = to.filter((_, link) => numberOf(from[link]) === vertex).map(numberOf);
+  const all = [...new Set(heads)].filter((end) => end !== vertex).sort((a, b) => a - b);
+  const listed = [all.filter((end) => end < shape.nRanks), all.filter((end) => end >= shape.nRanks)].flatMap((ends) => [
+    ...ends.slice(0, MAX_NEIGHBOURS).map(labelOf),
+    ...(ends.length > MAX_NEIGHBOURS ? ['…'] : []),
+  ]);
+  return `${labelOf(vertex)} has cables to ${listed.join(', ')}`;
 }
 
 /** Names two ranks that are only connected over this cable; `undefined` if there are none. */

@@ -9,12 +9,25 @@ import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { seededStream } from '../../../seeded.ts';
 import { bySize, IS_EXHAUSTIVE, itLong } from '../../../size.ts';
 import { planBeside } from './plan-beside.ts';
-import { asBody, asTable, cutBounds, inHalves, randomCables, USUAL_SPEED } from './random-cables.ts';
+import {
+  asBody,
+  asTable,
+  cutBounds,
+  inHalves,
+  randomCables,
+  randomRacks,
+  shuffled,
+  USUAL_SPEED,
+} from './random-cables.ts';
+
+const algorithmOf = (kind: string, args: KindValue['args']): KindValue =>
+  completeKind({ category: 'algorithm', kind, label: `${kind} ${Object.values(args)}`, args }, builtinCatalog);
 
 /** Without the algorithms that only run a file or other algorithms. */
 const ALGORITHMS = builtinCatalog.kinds
   .filter((kind) => kind.category === 'algorithm' && !kind.delegateFor && !kind.params.file)
-  .map(({ name }) => completeKind({ category: 'algorithm', kind: name, label: name, args: {} }, builtinCatalog));
+  .map(({ name }) => algorithmOf(name, {}))
+  .concat(algorithmOf('ring', { channels: 2 }), algorithmOf('multitree', { rule: 'bySpeed' }));
 
 /** These take most of the time, so only an exhaustive run tries them on every network. */
 const SLOW = ['best', 'treePacking'];
@@ -39,18 +52,24 @@ function timesOf(experiment: Experiment, algorithm: KindValue): readonly (number
 }
 
 describe('random tables of cables', () => {
-  for (let nth = 0; nth < bySize({ reduced: 1, complete: 3, exhaustive: 12 }); nth++) {
-    itLong(`network ${nth} has one time in all spellings, and beats no cut`, async () => {
-      const cables = randomCables(seededStream(`cables ${nth}`), nth);
+  const nNetworks = bySize({ reduced: 1, complete: 3, exhaustive: 12 });
+  const nRacks = bySize({ reduced: 1, complete: 2, exhaustive: 8 });
+  for (let nth = 0; nth < nNetworks + nRacks; nth++) {
+    const nPorts = nth < nNetworks ? undefined : 2 + ((nth - nNetworks) % 2);
+    const name = nPorts ? `racks ${nth - nNetworks}` : `cables ${nth}`;
+    itLong(`${name}: one time in all spellings and orders of rows, which beats no cut`, async () => {
+      const random = seededStream(name);
+      const cables = nPorts ? randomRacks(random, nPorts) : randomCables(random, nth);
       const nHosts = new Set(cables.flatMap(({ ends }) => ends.filter((end) => end.startsWith('host')))).size;
       const tables = {
         'all.csv': asTable(cables),
         'slow.csv': asTable(cables, USUAL_SPEED),
+        'shuffled.csv': asTable(shuffled(random, cables)),
         'halves.csv': asTable(inHalves(cables)),
       };
       const lines = OPERATIONS.map(
         ({ line }, i) => `
-        experiment merged${i} { ${line}  vary net = [inColumn, asArgument, halved] }
+        experiment merged${i} { ${line}  vary net = [inColumn, asArgument, halved, reordered] }
         experiment routed${i} { ${line}  vary net = [inColumn, asArgument, written]  routes ${ROUTINGS[nth % 4]} }`,
       );
       const experiments = await planBeside(
@@ -59,6 +78,7 @@ describe('random tables of cables', () => {
         topology inColumn = fromFile("./all.csv")
         topology asArgument = fromFile("./slow.csv", bandwidth: ${USUAL_SPEED} GB/s)
         topology halved = fromFile("./halves.csv")
+        topology reordered = fromFile("./shuffled.csv")
         workers team = workers(${nHosts}, gradient: 1 GB)
         ${lines.join('')}`,
       );

@@ -9,9 +9,13 @@ let nFolders = 0;
 
 const analyze = createAnalyzer(builtinCatalog, async (uri) => files[String(uri).split('/').at(-1)!]);
 
-export async function planBeside(tables: typeof files, text: string): Promise<readonly Experiment[]> {
+export function analyzeBeside(tables: typeof files, text: string): ReturnType<typeof analyze> {
   files = tables;
-  const { planned, issues } = await analyze(text, `file:///${nFolders++}/a.syncline`);
+  return analyze(text, `file:///${nFolders++}/a.syncline`);
+}
+
+export async function planBeside(tables: typeof files, text: string): Promise<readonly Experiment[]> {
+  const { planned, issues } = await analyzeBeside(tables, text);
   assert.ok(planned, issues.map(({ message }) => message).join('\n'));
   return planned.plan.experiments;
 }

@@ -9,6 +9,8 @@ export interface Cable {
   readonly ends: readonly [string, string];
   /** GB/s */
   readonly speed: number;
+  /** µs; 0 if absent. */
+  readonly latency?: number;
 }
 
 const range = (n: number): number[] => [...Array(n).keys()];
@@ -39,11 +41,44 @@ export function randomCables(random: RandomStream, family: number): readonly Cab
   return cables;
 }
 
+/**
+ * Two racks whose hosts have a cable to each of `nPorts` leaves. Spines or peer links join the leaves, with parallel
+ * cables of unequal speed and latency.
+ */
+export function randomRacks(random: RandomStream, nPorts: number): readonly Cable[] {
+  const cables: Cable[] = [];
+  function addBundle(a: string, b: string): void {
+    for (const _ of range(pick(random, [1, 2, 3])))
+      cables.push({ ends: [a, b], speed: pick(random, [1, 4, USUAL_SPEED]), latency: pick(random, latencies) });
+  }
+  const latencies = pick(random, [
+    [0, 5],
+    [0, 5, 40_000],
+    [20_000, 90_000],
+  ]);
+  const lacking = random.integer(3) === 0 ? random.integer(4) : -1;
+  for (const host of range(4))
+    for (const port of range(nPorts - Number(host === lacking)))
+      cables.push({ ends: [`host${host}`, `leaf${(host >> 1) * nPorts + port}`], speed: USUAL_SPEED });
+  const nSpines = pick(random, [0, 1, 2]);
+  for (const leaf of range(2 * nPorts)) {
+    for (const spine of range(nSpines)) addBundle(`leaf${leaf}`, `spine${spine}`);
+    if (nSpines === 0 && leaf > 0) addBundle(`leaf${leaf - 1}`, `leaf${leaf}`);
+  }
+  return cables;
+}
+
+export function shuffled(random: RandomStream, cables: readonly Cable[]): readonly Cable[] {
+  const left = [...cables];
+  return cables.map(() => left.splice(random.integer(left.length), 1)[0]);
+}
+
 /** Cables with the speed `omitted` get an empty cell. */
 export const asTable = (cables: readonly Cable[], omitted?: number): string =>
-  ['from,to,bandwidth (GB/s)', ...cables.map(({ ends, speed }) => `${ends},${speed === omitted ? '' : speed}`)].join(
-    '\n',
-  );
+  [
+    'from,to,bandwidth (GB/s),latency (us)',
+    ...cables.map(({ ends, speed, latency = 0 }) => `${ends},${speed === omitted ? '' : speed},${latency}`),
+  ].join('\n');
 
 /** Hosts come first, as in a table. */
 const verticesOf = (cables: readonly Cable[]): string[] => [...new Set(cables.flatMap(({ ends }) => ends))].sort();
@@ -55,16 +90,30 @@ export function asBody(name: string, cables: readonly Cable[]): string {
   const nHosts = vertices.filter(isHost).length;
   const vertex = (end: string): string =>
     isHost(end) ? `host[${end.slice(4)}]` : `hub[${vertices.indexOf(end) - nHosts}]`;
-  const links = cables.map(({ ends, speed }) => `link ${ends.map(vertex).join(' <-> ')} (bandwidth: ${speed} GB/s)`);
+  const links = cables.map(
+    ({ ends, speed, latency = 0 }) =>
+      `link ${ends.map(vertex).join(' <-> ')} (bandwidth: ${speed} GB/s, latency: ${latency} us)`,
+  );
   const switches = vertices.length > nHosts ? `switch hub[${vertices.length - nHosts}]` : '';
   return [`topology ${name} {`, `node host[${nHosts}]`, switches, ...links, '}'].join('\n');
 }
 
 /** Each cable as two of half the speed. */
 export const inHalves = (cables: readonly Cable[]): readonly Cable[] =>
-  cables.flatMap(({ ends, speed }) => range(2).map(() => ({ ends, speed: speed / 2 })));
+  cables.flatMap((cable) => range(2).map(() => ({ ...cable, speed: cable.speed / 2 })));
 
-/** s per GB, from every cut of the vertices that has hosts on both sides. */
+/** s until the cables have delivered `size` GB together. Each delivers nothing before its latency. */
+function timeAcross(cables: readonly Cable[], size: number): number {
+  let [time, capacity, inFlight] = [Number.POSITIVE_INFINITY, 0, 0];
+  for (const { speed, latency = 0 } of cables.toSorted((a, b) => (a.latency ?? 0) - (b.latency ?? 0))) {
+    capacity += speed;
+    inFlight += speed * latency * 1e-6;
+    time = Math.min(time, (size + inFlight) / capacity);
+  }
+  return time;
+}
+
+/** s for 1 GB, from every cut of the vertices that has hosts on both sides. */
 export function cutBounds(cables: readonly Cable[]): { readonly allreduce: number; readonly alltoall: number } {
   const vertices = verticesOf(cables);
   const n = vertices.filter(isHost).length;
@@ -74,9 +123,9 @@ export function cutBounds(cables: readonly Cable[]): { readonly allreduce: numbe
     let k = 0;
     for (let host = 0; host < n; host++) k += (side >> host) & 1;
     if (k === n) continue;
-    const capacity = masks.reduce((sum, mask, i) => (side & mask && ~side & mask ? sum + cables[i].speed : sum), 0);
-    bounds.allreduce = Math.max(bounds.allreduce, 1 / capacity);
-    bounds.alltoall = Math.max(bounds.alltoall, (k * (n - k)) / n / capacity);
+    const crossing = cables.filter((_, i) => side & masks[i] && ~side & masks[i]);
+    bounds.allreduce = Math.max(bounds.allreduce, timeAcross(crossing, 1));
+    bounds.alltoall = Math.max(bounds.alltoall, timeAcross(crossing, (k * (n - k)) / n));
   }
   return bounds;
 }

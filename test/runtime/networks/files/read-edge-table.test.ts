@@ -31,10 +31,10 @@ describe('a table of cables', () => {
 
   it('only warns of doubtful names, however many there are', () => {
     const hosts = Array.from({ length: 30 }, (_, i) => `leaf-a-host${i},Switch A`);
-    const { nRanks, notes = [] } = listed('from,to', ...hosts, 'Oslo,oslo');
+    const { nRanks, notes = [], findingOnRanks } = listed('from,to', ...hosts, 'Oslo,oslo');
     assert.equal(nRanks, 33);
     assert.match(notes[0], /`oslo` and `Oslo`/);
-    assert.match(notes[1], /^`Switch A` is read as a rank/);
+    assert.match(String(findingOnRanks?.message), /^`Switch A` is read as a rank/);
   });
 
   it('counts a mirrored row as a cable only if both rows have a speed', () => {

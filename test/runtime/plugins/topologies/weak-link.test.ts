@@ -109,6 +109,6 @@ describe('weakLink', () => {
   it('rejects a pair of vertices without a cable, and names the cables that one of them has', () =>
     expectIssues(`
       topology a = weakLink(switched(4, bandwidth: 1 GB/s), from: 0, to: 2)
-                                                                     ^^^^^ value/range there is no cable between 0 and 2 in \`switched(4, bandwidth: 1 GB/s)\`; 0 has cables to 4; the switch has the number 4
+                                                                     ^^^^^ value/range there is no cable between 0 and 2 in \`switched(4, bandwidth: 1 GB/s)\`; 0 has cables to 4 (switch 0); the switch has the number 4
     `));
 });

@@ -48,7 +48,7 @@ describe('a collective is timed', () => {
     );
     assert.deepEqual([during.metrics.wallClock, before.metrics.wallClock], [9.25, 16]);
     assert.match(during.notes.join(), /interpolated/);
-    assert.deepEqual(before.notes, []);
+    assert.deepEqual(before.notes, ['`weakLink` slows the cable between rank 0 and switch 0 after 500 ms']);
   });
 });
 

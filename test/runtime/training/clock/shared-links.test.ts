@@ -155,7 +155,7 @@ describe('a server that receives separate uploads', () => {
       `sgd(0.01) ${team(5, BACKUP, '[1 s, 1 s, 1 s, 1 s, 2 s]')} on slowClient ${SERVER}`,
     );
     assertNear(time, 10 * (1 + 0.3 + 0.3), 'time', 1e-3);
-    assert.equal(notes, '');
+    assert.equal(notes, '`weakLink` slows the cable between rank 4 and switch 0');
   });
 
   it('goes on without a client whose cable is broken for good', async () => {
