@@ -15,6 +15,8 @@ export function smallValues(kind: AnyDescriptor): readonly Values[] {
   // Quantities are omitted, because the format of the file determines which of them it uses.
   const readsFiles = Object.values(kind.params).some((param) => param.kind === 'file');
   for (const [name, param] of Object.entries(kind.params)) {
+    // Such texts name parts of a particular file.
+    if (readsFiles && param.kind === 'text' && param.list && param.optional) continue;
     const candidates = readsFiles ? leftOut(name, param) : candidatesFor(name, param);
     combinations = combinations.flatMap((values) => candidates.map((value) => ({ ...values, [name]: value })));
   }
