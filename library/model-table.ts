@@ -38,12 +38,13 @@ export async function modelTable(
     });
     signal.throwIfAborted();
     if ('problem' in found) throw new SynclineError(found.problem);
-    const { axes, columns, rows, notes } = found;
+    const { axes, columns, rows, notes, warnings = [] } = found;
     return {
       axes,
       columns,
       rows: rows.map((cells) => Object.fromEntries(columns.map((name, i) => [name, cells[i]]))),
       notes,
+      warnings,
       toCsv: () => csvText([columns, ...rows], '\n'),
     };
   }
@@ -70,5 +71,5 @@ async function newRows(on: NonNullable<PredictionOptions['on']>, cwd: string): P
     });
   }
   if (typeof on?.text !== 'string') throw new SynclineError('`on` takes the path of a table, or `{ text }`');
-  return { name: 'the new rows', content: dataText(on.text) };
+  return { name: 'the new rows', content: dataText(on.text), ...(on.isFrame === true && { isFrame: true }) };
 }

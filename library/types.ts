@@ -122,8 +122,11 @@ export interface TableOptions extends CheckOptions, Pick<RunOptions, 'signal'> {
 }
 
 export interface PredictionOptions extends TableOptions {
-  /** The path or the text of a table whose rows are predicted instead of the test samples. They need no labels. */
-  readonly on?: string | { readonly text: string };
+  /**
+   * The path or the text of a table whose rows are predicted instead of the test samples. They need no labels. With
+   * `isFrame`, the text is CSV with a header, and every further record gets a prediction, even an empty one.
+   */
+  readonly on?: string | { readonly text: string; readonly isFrame?: boolean };
 }
 
 /** A table of the final model of one run. */
@@ -134,6 +137,8 @@ export interface RunTable {
   readonly rows: readonly Row[];
   /** Sentences on how to read the table. */
   readonly notes: readonly string[];
+  /** The `notes` on cells and lines of new rows that were filled in or ignored. */
+  readonly warnings: readonly string[];
   /** The text that the command line prints. */
   toCsv(): string;
 }

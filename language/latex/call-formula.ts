@@ -30,7 +30,7 @@ export function callFormula(node: ast.Call, notation: Notation): string {
 }
 
 /** An option that is absent, `false` or 0 has no effect. */
-const isSet = (option: ast.Expression | undefined): option is ast.Expression =>
+export const isSet = (option: ast.Expression | undefined): option is ast.Expression =>
   option !== undefined && !/^(false|0|0 ?s)$/.test(option.$cstNode?.text ?? '');
 
 /** The condition of an option that is not simply `true`. */
@@ -52,7 +52,7 @@ function oracleFormula(name: string, args: Arguments, notation: Notation): strin
 }
 
 /** `undefined` for all samples of the worker. */
-function batchFormula({ fresh, batch, samples }: Arguments, notation: Notation): string | undefined {
+export function batchFormula({ fresh, batch, samples }: Arguments, notation: Notation): string | undefined {
   const { symbol, worker, legend } = notation;
   if (samples) {
     legend.add('indices after a semicolon select local samples');
@@ -63,9 +63,13 @@ function batchFormula({ fresh, batch, samples }: Arguments, notation: Notation):
     legend.add(`$${symbol('objective function', symbol('worker'))}$ with one argument uses all local samples`);
     return undefined;
   }
-  if (isSet(fresh))
-    legend.add(`$${symbol('random batch', symbol('worker'))}'$ is a new batch at each use${provided(fresh, notation)}`);
-  const drawn = `${symbol('random batch', worker)}${isSet(fresh) ? "'" : ''}`;
+  const isPrimed = isSet(fresh) && !notation.redrawn?.before.size;
+  if (isPrimed) {
+    const plain = symbol('random batch', symbol('worker'));
+    const afterwards = notation.redrawn ? `, and then replaces $${plain}$` : '';
+    legend.add(`$${plain}'$ is a new batch at each use${provided(fresh, notation)}${afterwards}`);
+  }
+  const drawn = `${symbol('random batch', worker)}${isPrimed ? "'" : ''}`;
   if (!batch) return drawn;
   legend.add('the superscript of a batch is its size');
   return `{${drawn}}^{(${formula(batch, notation)})}`;

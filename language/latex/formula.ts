@@ -1,5 +1,6 @@
 /** Typesets an expression of a body as LaTeX mathematics. */
 
+import type { RedrawnBatches } from './redrawn-batches.ts';
 import { latexText } from '../../runtime/base/text/latex-text.ts';
 import * as ast from '../generated/ast.ts';
 import { referredName } from '../semantics/names/referred-name.ts';
@@ -23,6 +24,8 @@ export interface Notation {
   readonly averaging?: { readonly isCompressed: boolean; readonly aggregator?: string };
   /** Whether the problem has no random batch and no noise. */
   readonly isDeterministic?: boolean;
+  /** Present if a call uses the fresh batch of an earlier one. */
+  readonly redrawn?: RedrawnBatches;
   /** Receives the explanations of symbols that readers may not know. */
   readonly legend: Set<string>;
 }

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import operator
 import os
+import warnings
 from typing import Any, Dict, Mapping, Optional, Union
 
 import pandas as pd
 
 from .arguments import PathOrText, Plugins, options_of
 from .attachment import Attachment
-from .errors import SynclineError
+from .errors import SynclineError, SynclineWarning
 from .process import LIBRARY
-from .results import Source, source_of
+from .results import CALLER, Source, source_of
 
 #: A file or source code, or rows of the frame that `run` has returned.
 Runs = Union[Source, pd.DataFrame, "pd.Series[Any]"]
@@ -54,11 +55,12 @@ def predictions(
     """Returns the row in the data file, the label and the prediction of each test sample; see `weights`.
 
     `on` is the path of a table, or a data frame, whose rows are predicted instead. It needs the feature columns of the
-    training table, and no labels. Its first sample is row 2, below the header.
+    training table, and no labels. Its first sample is row 2, below the header. Each row of a data frame gets a
+    prediction. Unknown words and missing numbers get the training mean, with a `SynclineWarning`.
     """
     options = options_of({**values, **(set or {})}, plugins, seed)
     if isinstance(on, pd.DataFrame):
-        options["on"] = {"text": on.to_csv(index=False)}
+        options["on"] = {"text": _csv_of(on), "isFrame": True}
     elif isinstance(on, (str, os.PathLike)):
         options["on"] = os.path.abspath(on)
     elif on is not None:
@@ -80,6 +82,16 @@ def standardization(
     return _table("standardization", source, experiment, point, options_of({**values, **(set or {})}, plugins, seed))
 
 
+def _csv_of(frame: pd.DataFrame) -> str:
+    """Durations are written with their unit, as they are read from Parquet files."""
+    written = frame.copy(deep=False)
+    for index, dtype in enumerate(frame.dtypes):
+        if pd.api.types.is_timedelta64_dtype(dtype):
+            seconds = frame.iloc[:, index].dt.total_seconds()
+            written.isetitem(index, seconds.map("{} s".format, na_action="ignore"))
+    return written.to_csv(index=False)
+
+
 def _table(
     name: str, source: Runs, experiment: Optional[str], point: Optional[int], options: Dict[str, Any]
 ) -> pd.DataFrame:
@@ -89,6 +101,8 @@ def _table(
         options["point"] = operator.index(point)
     given = _report_of(source) if isinstance(source, (pd.DataFrame, pd.Series)) else source_of(source)
     table = LIBRARY.call(name, given, options)
+    for message in table["warnings"]:
+        warnings.warn(message, SynclineWarning, CALLER)
     frame = pd.DataFrame(table["rows"], columns=table["columns"])
     frame.attrs = {"axes": table["axes"], "notes": table["notes"]}
     return frame

@@ -48,6 +48,14 @@ class Models(unittest.TestCase):
             rows.to_csv(file, sep=";", decimal=",")
             np.testing.assert_allclose(syncline.predictions(self.runs, point=1, on=file).prediction, expected)
 
+    def test_predict_each_row_of_a_frame_and_warn_of_gaps(self) -> None:
+        rows = pd.DataFrame({"a": [40, None, 61], "b": [-3.125, None, 0.5]})
+        with self.assertWarnsRegex(syncline.SynclineWarning, "mean of the training table") as caught:
+            predicted = syncline.predictions(self.runs, point=1, on=rows).prediction
+        self.assertEqual(caught.filename, __file__)
+        filled = rows.fillna(self.table.mean()).assign(intercept=1)
+        np.testing.assert_allclose(predicted, filled[self.of_file.name] @ self.of_file.coefficient.to_numpy())
+
     def test_take_a_single_row(self) -> None:
         features = syncline.standardization(self.runs.iloc[1])
         np.testing.assert_allclose(features.scale, self.table[["a", "b"]].std(ddof=0))

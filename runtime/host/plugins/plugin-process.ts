@@ -4,6 +4,8 @@
  * here.
  */
 
+import { catalogWith } from './catalog-with.ts';
+import { descriptorOf } from '../../bodies/kind-of-value.ts';
 import { writeSync } from 'node:fs';
 import { serialize } from 'node:v8';
 import type { AnyDescriptor } from '../../api/descriptor.ts';
@@ -37,8 +39,11 @@ const MOST_BUFFERS = 256_000_000;
 
 const loader = createPluginLoader(pluginPaths());
 let content: PluginContent = { kinds: [], functions: [] };
+/** For the bodies of written kinds among the arguments of a call. */
+let catalog = builtinCatalog;
 
-const find: FindKind = async (category, name, ref) => {
+const find: FindKind = async (category, name, ref, body) => {
+  if (body) return descriptorOf({ category, kind: name, body }, catalog) as AnyDescriptor;
   const isIt = (kind: AnyDescriptor): boolean => kind.category === category && kind.name === name;
   const known = ref
     ? (await loader.load(ref)).kinds.find(isIt)
@@ -50,6 +55,7 @@ const find: FindKind = async (category, name, ref) => {
 async function answer(message: ToProcess): Promise<FromProcess> {
   if (message.op === 'call') return called(message.call);
   content = await loader.load(message.ref);
+  catalog = catalogWith(builtinCatalog, [{ key: '', ...content }]).catalog;
   const sourceOf = createSourceFinder(loader.allFiles());
   const describe = (one: AnyDescriptor | FunctionDescriptor): KindData => dataOfKind({ ...one, source: sourceOf(one) });
   const described = { kinds: content.kinds.map(describe), functions: content.functions.map(describe) };

@@ -1,5 +1,7 @@
 /** Messages between the language server and the process of a plugin. */
 
+import type { Body } from '../../api/body.ts';
+import { bodyOfDescriptor } from '../../bodies/kind-of-value.ts';
 import type { AnyDescriptor, BoundKind, Category } from '../../api/descriptor.ts';
 import type { FunctionDescriptor } from '../../api/function.ts';
 import type { PluginRef } from '../../api/plugin.ts';
@@ -64,12 +66,15 @@ export interface KindInTransit {
     readonly name: string;
     readonly label: string;
     readonly ref?: PluginRef;
+    /** Of a kind that is written in the language. */
+    readonly body?: Body;
   };
   readonly values: unknown;
 }
 
 /**
- * Replaces bound kinds by their names, because descriptors are not sent. Kinds of other plugins include their source.
+ * Replaces bound kinds by their names, because descriptors are not sent. Kinds of other plugins include their source,
+ * and written kinds their body.
  */
 export function packed(value: unknown, refOf: (kind: AnyDescriptor) => PluginRef | undefined): unknown {
   if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return value;
@@ -78,19 +83,20 @@ export function packed(value: unknown, refOf: (kind: AnyDescriptor) => PluginRef
   if (descriptor && values) {
     const ref = refOf(descriptor);
     const { category, name } = descriptor;
-    return { $kind: { category, name, label, ...(ref && { ref }) }, values: packed(values, refOf) };
+    const body = bodyOfDescriptor(descriptor);
+    return { $kind: { category, name, label, ...(ref && { ref }), ...(body && { body }) }, values: packed(values, refOf) };
   }
   return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, packed(inner, refOf)]));
 }
 
-export type FindKind = (category: Category, name: string, ref?: PluginRef) => Promise<AnyDescriptor>;
+export type FindKind = (category: Category, name: string, ref?: PluginRef, body?: Body) => Promise<AnyDescriptor>;
 
 export async function unpacked(value: unknown, find: FindKind): Promise<unknown> {
   if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return value;
   if (Array.isArray(value)) return Promise.all(value.map((item) => unpacked(item, find)));
   if ('$kind' in value) {
     const { $kind, values } = value as KindInTransit;
-    const descriptor = await find($kind.category, $kind.name, $kind.ref);
+    const descriptor = await find($kind.category, $kind.name, $kind.ref, $kind.body);
     return { descriptor, label: $kind.label, values: await unpacked(values, find) };
   }
   const entries = Object.entries(value).map(async ([name, inner]) => [name, await unpacked(inner, find)] as const);

@@ -1,4 +1,5 @@
 /** The checker's side of the bridge thread: sends requests, and blocks for their replies or receives them later. */
+import { inheritedFlags } from '../process/inherited-flags.ts';
 import { createBlockingCalls } from './blocking-calls.ts';
 import type { BridgeData, BridgeRequest, ToBridge } from './bridge.ts';
 import { startThread } from './plugin-paths.ts';
@@ -19,7 +20,7 @@ export interface Bridge {
   terminate(): void;
 }
 
-export function startBridge({ bridgePath, processPath, execArgv = process.execArgv }: BridgeOptions): Bridge {
+export function startBridge({ bridgePath, processPath, execArgv = inheritedFlags() }: BridgeOptions): Bridge {
   const waiting = new Map<number, (reply: Reply) => void>();
   const calls = createBlockingCalls<Reply>((number, reply) => {
     waiting.get(number)?.(reply);
@@ -28,6 +29,8 @@ export function startBridge({ bridgePath, processPath, execArgv = process.execAr
   });
   const worker = startThread(bridgePath, {
     workerData: { processPath, execArgv, answers: calls.sender } satisfies BridgeData,
+    // With the caller's `--input-type`, the thread would read its script as a module.
+    execArgv: [],
     transferList: [calls.sender.port],
   });
   worker.unref();

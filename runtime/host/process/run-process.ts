@@ -1,6 +1,7 @@
 /**
  * Starts the process for runs, and describes why it ended. Uses `fork`, because an editor may have no `node` command.
  */
+import { inheritedFlags } from './inherited-flags.ts';
 import { type ChildProcess, fork } from 'node:child_process';
 import { answersOf, FORKED } from './answer-stream.ts';
 import { errorLineOf } from './error-line.ts';
@@ -32,11 +33,10 @@ const TORCH_FLAGS = ['--no-memory-reducer'];
 
 /** Starts the process of a run, given its first request. Its records arrive in `answersOf(child)`. */
 export function startProcess(options: ProcessOptions, { torch }: RunRequest): ChildProcess {
-  const { runnerPath, execArgv, onOutput = () => {} } = options;
+  const { runnerPath, execArgv = inheritedFlags(), onOutput = () => {} } = options;
   const child = fork(runnerPath, [...FORKED.args, String(PROGRESS_PIPE)], {
     stdio: [...FORKED.stdio, 'pipe'],
-    // Inherited options are left to `fork`, which removes the code of `node -e` from them.
-    ...(execArgv && { execArgv: [...execArgv, ...(torch ? TORCH_FLAGS : [])] }),
+    execArgv: [...execArgv, ...(torch ? TORCH_FLAGS : [])],
   });
   answersOf(child)?.setEncoding('utf8');
   child.stdout?.setEncoding('utf8').on('data', onOutput);

@@ -2,6 +2,8 @@
  * Reads a further table with the columns of a training table. It can have a single row, so the training table decides
  * what would otherwise be guessed: the header, the types of the columns, and ambiguous decimal marks.
  */
+import { readFrame } from './read-frame.ts';
+import { groupBy } from '../../group-by.ts';
 import { FileError } from '../file-error.ts';
 import type { TableColumn } from '../read-table.ts';
 import { createNumberMatcher, decimalMarkOf, type MatchedNumbers } from './matching-numbers.ts';
@@ -14,6 +16,8 @@ export interface TrainingColumns {
   readonly optional?: TableColumn;
   /** Words and numbers that are read as empty cells. */
   readonly missing?: readonly string[];
+  /** Whether the further table is a data frame, of which no row is a title, a comment or a sum. */
+  readonly isFrame?: boolean;
 }
 
 /** The functions take columns of the training table. */
@@ -33,6 +37,15 @@ const SEPARATORS = [undefined, ',', ';', '\t', '|'];
 /** Columns are matched by name, or by position if the training table has no header. @throws FileError */
 export function readMatchingTable(text: string, training: TrainingColumns): MatchingTable {
   const { table: first, required, missing } = training;
+  function matching(table: DataTable): MatchingTable {
+    const matches = (first.hasHeader ? matchByName : matchByPosition)(table, training);
+    return {
+      table,
+      cellsOf: (column) => matches.get(column)?.cells,
+      numbersOf: createNumberMatcher(first, table, matches),
+    };
+  }
+  if (training.isFrame) return matching(readFrame(text, first.hasHeader, missing));
   const options = {
     header: first.hasHeader,
     missing,
@@ -45,13 +58,7 @@ export function readMatchingTable(text: string, training: TrainingColumns): Matc
   const errors = new Map<string | undefined, FileError>();
   for (const separator of new Set([first.separator, ...SEPARATORS])) {
     try {
-      const table = createDataTableReader(text, { ...options, separator })(required.map(({ header }) => header));
-      const matches = (first.hasHeader ? matchByName : matchByPosition)(table, training);
-      return {
-        table,
-        cellsOf: (column) => matches.get(column)?.cells,
-        numbersOf: createNumberMatcher(first, table, matches),
-      };
+      return matching(createDataTableReader(text, { ...options, separator })(required.map(({ header }) => header)));
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       errors.set(separator, error);
@@ -63,22 +70,24 @@ export function readMatchingTable(text: string, training: TrainingColumns): Matc
 }
 
 /** From the strictest to the loosest. */
-const NAME_TESTS: readonly ((a: TableColumn, b: TableColumn) => boolean)[] = [
-  (a, b) => a.header === b.header,
-  (a, b) => a.header.toLowerCase() === b.header.toLowerCase(),
+const NAME_KEYS: readonly ((column: TableColumn) => string)[] = [
+  ({ header }) => header,
+  ({ header }) => header.toLowerCase(),
 ];
 
 function matchByName({ columns }: DataTable, { table, required, optional }: TrainingColumns): Matches {
   const matches = new Map<TableColumn, TableColumn>();
-  const free = [...columns];
-  for (const isSame of NAME_TESTS) {
+  for (const keyOf of NAME_KEYS) {
+    const taken = new Set(matches.values());
+    const free = groupBy(columns.filter((one) => !taken.has(one)).reverse(), keyOf);
     for (const column of table.columns.filter((one) => !matches.has(one))) {
-      const index = free.findIndex((other) => isSame(column, other));
-      if (index >= 0) matches.set(column, free.splice(index, 1)[0]);
+      const match = free.get(keyOf(column))?.pop();
+      if (match) matches.set(column, match);
     }
   }
+  const wanted = new Set([...required, optional]);
   const absent = required.filter((column) => !matches.has(column));
-  if (absent.length === 0) return new Map([...matches].filter(([one]) => one === optional || required.includes(one)));
+  if (absent.length === 0) return new Map([...matches].filter(([one]) => wanted.has(one)));
   const subject = absent.length === 1 ? 'the column' : 'the columns';
   throw new FileError(1, `expected ${subject} ${namesOf(absent)} of the training table, found ${namesOf(columns)}`);
 }
@@ -96,10 +105,11 @@ function matchByPosition({ columns, width }: DataTable, { table, required, optio
   if (width !== table.width && !lacksOptional)
     throw new FileError(1, `expected ${table.width} columns as in the training table, found ${width}`);
   const matches = new Map<TableColumn, TableColumn>();
+  const byHeader = new Map(columns.map((column) => [column.header, column]));
   for (const column of optional && !lacksOptional ? [...required, optional] : required) {
     const position = Number(column.header);
     const header = String(lacksOptional && position > Number(optional.header) ? position - 1 : position);
-    const match = columns.find((other) => other.header === header);
+    const match = byHeader.get(header);
     matches.set(column, match ?? { name: header, header, cells: columns[0].cells.map(() => '') });
   }
   return matches;

@@ -1,4 +1,5 @@
 /** Opens a Parquet file with hyparquet, which is loaded at its first use. */
+import { durationUnits } from './duration-units.ts';
 import type { FileMetaData, SchemaTree } from 'hyparquet';
 
 export type Row = Readonly<Record<string, unknown>>;
@@ -19,6 +20,8 @@ export interface ParquetColumn {
   readonly name: string;
   /** The precision of the numbers in the column, also of those within lists. */
   readonly precision: 'byte' | 'single' | 'double';
+  /** Of durations and times of day, which are stored as integers. */
+  readonly unit?: string;
 }
 
 /** Others need a second library, which is loaded for them. */
@@ -33,9 +36,10 @@ export async function openParquet(bytes: Uint8Array): Promise<ParquetFile> {
   const isPlain = chunks.every(({ codec }) => CODECS.includes(codec));
   const compressors = isPlain ? undefined : (await import('hyparquet-compressors')).compressors;
   const index = indexOfPandas(metadata);
+  const units = durationUnits(metadata);
   const columns = parquetSchema(metadata)
     .children.filter(({ element: { name } }) => !index.includes(name) && !/^__index_level_\d+__$/.test(name))
-    .map((column) => ({ name: column.element.name, precision: precisionOf(column) }));
+    .map((column) => ({ name: column.element.name, precision: precisionOf(column), unit: units.get(column.element.name) ?? timeUnitOf(column) }));
   return {
     columns,
     nRows: Number(metadata.num_rows),
@@ -54,6 +58,11 @@ function indexOfPandas({ key_value_metadata: entries = [] }: FileMetaData): read
     return [];
   }
 }
+
+const TIME_UNITS = { MILLIS: 'ms', MICROS: 'us', NANOS: 'ns' } as const;
+
+const timeUnitOf = ({ element: { logical_type: logical } }: SchemaTree): string | undefined =>
+  logical?.type === 'TIME' ? TIME_UNITS[logical.unit] : undefined;
 
 function precisionOf({ element, children }: SchemaTree): ParquetColumn['precision'] {
   if (children.length > 0) return precisionOf(children[0]);

@@ -13,15 +13,15 @@ export async function parquetTable({ columns, nRows, size, rows }: ParquetFile):
     throw new UnreadableFile(message, 'write a file with fewer rows');
   }
   const names = columns.map(({ name }) => name);
-  const cells = (await rows(0, nRows)).map((row) => names.map((name) => cellOf(row[name])));
+  const cells = (await rows(0, nRows)).map((row) => columns.map(({ name, unit }) => cellOf(row[name], unit)));
   return Papa.unparse([names, ...cells], { newline: '\n' });
 }
 
 /** Lists and records become JSON, which readers of tables take as words. */
-function cellOf(value: unknown): string {
+function cellOf(value: unknown, unit: string | undefined): string {
   if (value === null || value === undefined || Number.isNaN(value)) return '';
   if (value instanceof Date) return value.toISOString();
-  if (typeof value !== 'object') return String(value);
+  if (typeof value !== 'object') return unit ? `${value} ${unit}` : String(value);
   return JSON.stringify(value, (_, part) => {
     if (typeof part === 'bigint') return Number(part);
     return part instanceof Uint8Array ? `${part.length} B` : part;

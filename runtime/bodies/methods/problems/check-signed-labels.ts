@@ -38,6 +38,6 @@ export function checkSignedLabels(
     return [];
   }
   const message = 'this loss ignores all samples of class 0: it seems to need the labels -1 and +1, but gets 0 and 1';
-  const hint = 'write `2 * labels(data) - 1`, or keep the labels of a file with `labels: real`';
+  const hint = 'write `2 * labels(...) - 1`, or keep the labels of a file with `labels: real`';
   return [{ code: 'problem/signed-labels', severity: 'warning', message, hint }];
 }

@@ -6,10 +6,10 @@ import { classNames, writtenLabel } from './labels.ts';
 import { samplesIn } from './samples.ts';
 
 /** @throws FileError */
-export function encodeNewRows(choice: Choice, file: string): NewRows {
+export function encodeNewRows(choice: Choice, file: string, isFrame?: boolean): NewRows {
   const { all, target, rows } = samplesIn(choice);
   const { labels, nClasses } = all;
-  const encoder = createTableEncoder(choice, file, 'predict');
+  const encoder = createTableEncoder(choice, file, 'predict', isFrame);
   const { table, notes } = encoder;
   const found = encoder.labels();
   const classes = target && nClasses !== null ? classNames(target, { rows, labels, nClasses }) : undefined;
