@@ -4,6 +4,9 @@
  */
 import type { FileMetaData } from 'hyparquet';
 
+declare function atob(text: string): string;
+declare const TextDecoder: new () => { decode(bytes: Uint8Array): string };
+
 /** By Arrow's `TimeUnit`. */
 const UNITS = ['s', 'ms', 'us', 'ns'] as const;
 const DEFAULT_UNIT = 1;
