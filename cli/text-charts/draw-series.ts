@@ -30,7 +30,7 @@ export function drawSeries(model: SeriesChartModel, width: number, paint: Paint)
   const y = chartScale(model.y, model.y.range ?? ys, { fromZero: startsAtZero(model) && !model.y.range, zero: zero.y });
   const x = names
     ? chartScale({ ...model.x, unit: '', scale: 'linear' }, [...names.keys()])
-    : chartScale(model.x, model.x.range ?? xs, { zero: zero.x });
+    : chartScale(model.x, model.x.range ?? xs, { zero: zero.x, marks: axes.x.marks });
   const yTicks = y.ticks(5);
   const margin = yTicks.reduce((most, { label }) => Math.max(most, stringWidth(label)), 0);
   const columns = Math.max(20, Math.min(WIDEST, width) - margin - 3);

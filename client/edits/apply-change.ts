@@ -74,6 +74,7 @@ export async function editInView(document: vscode.TextDocument, edits: readonly 
   if (!(await vscode.workspace.applyEdit(workspaceEdit(document.uri, edits)))) return false;
   const [{ range, newText }] = edits;
   const end = document.positionAt(document.offsetAt(range.start) + newText.length);
-  await revealRange(document.uri, range.with({ end }));
+  // The next key would replace a selected block.
+  await revealRange(document.uri, end.line > range.start.line ? new vscode.Range(end, end) : range.with({ end }));
   return true;
 }

@@ -17,6 +17,9 @@ import type { RunController } from './run-controller.ts';
 import { runLive } from './run-live.ts';
 import { currentText } from './run-texts.ts';
 
+/** ms for which the results of a file with errors stay current, because most errors pass while the user types. */
+const GRACE = 1500;
+
 export function createLiveResults(
   language: SynclineLanguage,
   { readStored }: Pick<Platform, 'readStored'>,
@@ -27,6 +30,7 @@ export function createLiveResults(
   const drawn = new WeakMap<Results, string>();
   const updating = new Set<string>();
   const editedMeanwhile = new Set<string>();
+  const expiring = new Map<Results, ReturnType<typeof setTimeout>>();
 
   const isOf = (uri: vscode.Uri, results: Results): boolean => String(results.source ?? results.uri) === String(uri);
 
@@ -63,6 +67,8 @@ export function createLiveResults(
       const file = (await currentText(uri)) === undefined ? undefined : await planText(language, uri, isQuick);
       // Results that have followed a renamed file in the meantime are judged by that file.
       for (const results of some.filter((one) => isOf(uri, one))) {
+        clearTimeout(expiring.get(results));
+        expiring.delete(results);
         if (!file) runs.judge(results, { isOld: true });
         else if (isPlanned(file)) await judge(results, file);
         else judgeBroken(results);
@@ -70,9 +76,15 @@ export function createLiveResults(
     }
   }
 
-  /** While an experiment has an error, its results stay as they are, unless the cause may be in another file. */
+  /** The results of an experiment with an error are out of date: at once if another file has changed, and else after a delay. */
   function judgeBroken(results: Results): void {
-    if (runs.changedInputs(results).length > 0) runs.judge(results, { isOld: true });
+    const { run } = results.view();
+    function expire(): void {
+      expiring.delete(results);
+      if (runs.results().includes(results) && results.view().run === run) runs.judge(results, { isOld: true });
+    }
+    if (runs.changedInputs(results).length > 0) expire();
+    else if (runs.isEdited(results)) expiring.set(results, setTimeout(expire, GRACE));
   }
 
   async function judge(results: Results, edited: PlannedText): Promise<void> {
@@ -109,5 +121,11 @@ export function createLiveResults(
     runs.judge(results, { isOld: false, report: found.report, experiment, version });
   }
 
-  return runs.onDidEdit((uri) => void update(uri).catch((error: Error) => console.error(error.message)));
+  const listener = runs.onDidEdit((uri) => void update(uri).catch((error: Error) => console.error(error.message)));
+  return {
+    dispose() {
+      listener.dispose();
+      for (const timer of expiring.values()) clearTimeout(timer);
+    },
+  };
 }

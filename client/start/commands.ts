@@ -2,6 +2,7 @@
 import * as vscode from 'vscode';
 import { LANGUAGE } from '../language-client.ts';
 import { uriArgument } from '../runs/run-target.ts';
+import { compareOnTable } from './compare-on-table.ts';
 import { offerTemplates } from './empty-file.ts';
 import { newExperiment } from './new-experiment.ts';
 import { openExample } from './open-example.ts';
@@ -17,6 +18,10 @@ export function registerStart(
     register('syncline.newExperiment', (template?: unknown, into?: unknown) =>
       newExperiment(extensionUri, textArgument(template), uriArgument(into)),
     ),
+    register('syncline.compareOptimizers', (given?: unknown) => {
+      const table = uriArgument(given) ?? vscode.window.activeTextEditor?.document.uri;
+      return table && compareOnTable(extensionUri, table);
+    }),
     register('syncline.openExample', (name?: unknown) => openExample(extensionUri, textArgument(name))),
     register('syncline.openReference', (name?: unknown) => {
       void vscode.commands.executeCommand('setContext', 'syncline.hasReference', true);

@@ -4,7 +4,9 @@
  */
 import * as vscode from 'vscode';
 import { LANGUAGE } from '../language-client.ts';
+import { chooseTable, compareOnTable } from './compare-on-table.ts';
 import { placeFiles } from './place-files.ts';
+import { TABLE_TEMPLATE } from './table-experiment.ts';
 import { TEMPLATES, type Template, textOf } from './templates.ts';
 
 /** `into` is an empty document to fill; by default a new one is created. Returns the opened document. */
@@ -15,6 +17,10 @@ export async function newExperiment(
 ): Promise<vscode.Uri | undefined> {
   const template = TEMPLATES.find((candidate) => candidate.name === name) ?? (await chooseTemplate());
   if (!template) return undefined;
+  if (template.name === TABLE_TEMPLATE && name !== TABLE_TEMPLATE) {
+    const table = await chooseTable();
+    if (table !== 'sample') return table && compareOnTable(extensionUri, table);
+  }
   // Completes a step of the walkthrough.
   void vscode.commands.executeCommand('setContext', `syncline.usedTemplate.${template.name}`, true);
   // The lens of an empty file stays visible for a moment after a paste.

@@ -8,7 +8,7 @@ import { element, prose } from './element.ts';
 
 export interface Claims {
   readonly element: HTMLElement;
-  /** The first failed claim, which stands above the answer. */
+  /** The first failed claim, which stands below the headline. */
   readonly firstFailure: HTMLElement;
   /** `final` is `true` when no more points will finish. */
   show(claims: readonly ClaimResult[], final: boolean): void;
@@ -29,7 +29,8 @@ export function createClaims(post: (message: FromPanel) => void): Claims {
       if (next === drawn) return;
       drawn = next;
       list.replaceChildren(...claims.map((claim) => claimItem(claim, final, post)));
-      const failed = claims.find(({ passed }) => passed === false);
+      // During a run, it would move the plot.
+      const failed = final ? claims.find(({ passed }) => passed === false) : undefined;
       firstFailure.hidden = !failed;
       firstFailure.replaceChildren(...(failed ? failureSummary(failed, post) : []));
     },
@@ -37,13 +38,17 @@ export function createClaims(post: (message: FromPanel) => void): Claims {
 }
 
 function failureSummary(claim: ClaimResult, post: (message: FromPanel) => void): readonly HTMLElement[] {
-  const { comment, detail } = claim;
-  const condition = conditionOf(claim, post);
-  const statement = comment ? prose(comment) : [condition];
+  const { comment } = claim;
+  const statement = comment ? prose(comment) : [conditionOf(claim, post)];
+  const value =
+    claim.measured === null ? '' : element('span', { class: 'detail' }, ` (measured ${measuredText(claim)})`);
   return [
-    element('p', { class: 'statement' }, element('strong', {}, '✗ Failed claim: '), ...statement),
-    element('p', {}, comment ? condition : ''),
-    element('p', { class: 'detail' }, ...measured(claim), ...prose(detail)),
+    element(
+      'p',
+      {},
+      element('span', { class: 'statement' }, element('strong', {}, '✗ Failed claim: '), ...statement),
+      value,
+    ),
   ];
 }
 

@@ -1,35 +1,31 @@
-/** The header of the panel: title, answer, status, warnings, and buttons to run, cancel and save. */
+/** The header of the panel: title, buttons to run, cancel and save, headline, one warning, table, and a line of evidence. */
 
 import type { ExperimentReport } from '../../runtime/api/report.ts';
-import { OFFERED_REPEAT } from '../../runtime/api/write-request.ts';
-import { countWords } from '../../runtime/base/text/count-words.ts';
-import type { Headline } from '../../runtime/report/notes/headline.ts';
+import type { Overview } from '../../runtime/report/overview/overview.ts';
 import { percentDone } from '../../runtime/report/unfinished/percent-done.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
-import type { TuneButton } from './answer/tune-button.ts';
 import { element, withBoldNames } from './element.ts';
-import { offersRepeat } from './offers-repeat.ts';
-import { createSentenceList, type SentenceList } from './sentence-list.ts';
-import { statusSentence } from './status-sentence.ts';
+import { keepUnits } from './keep-units.ts';
+import { createSentenceList } from './sentence-list.ts';
+import { evidenceSentence, statusSentence } from './status-sentence.ts';
 
 export interface Header {
   readonly element: HTMLElement;
-  readonly answer: HTMLElement;
-  readonly warnings: SentenceList;
-  /** Without the reason, the warnings, and the tag that an edit adds. */
-  countWords(): number;
-  show(view: ResultsView, headline: Headline | null): void;
+  /** It stays during a run. */
+  readonly runButton: HTMLElement;
+  show(view: ResultsView, overview: Overview | undefined, warnings: readonly string[]): void;
 }
 
 interface AroundAnswer {
   readonly failedClaim: HTMLElement;
-  readonly reason: HTMLElement;
-  readonly tune: Pick<TuneButton, 'element' | 'refusal'>;
+  readonly table: HTMLElement;
+  /** The link to the rows and columns that the table omits. */
+  readonly more: HTMLElement;
 }
 
 export function createHeader(
   post: (message: FromPanel) => void,
-  { failedClaim, reason, tune }: AroundAnswer,
+  { failedClaim, table, more }: AroundAnswer,
   isLive: boolean,
   onLive: (isOn: boolean) => void,
 ): Header {
@@ -46,8 +42,6 @@ export function createHeader(
   const badge = element('span', { class: 'badge' });
   const earlier = element('span', { class: 'tag' }, 'from an earlier session');
   const changed = element('button', { type: 'button', class: 'tag old' });
-  const failed = element('button', { type: 'button', class: 'tag failed' });
-  const repeat = element('button', { type: 'button', class: 'tag repeat' }, `run ${OFFERED_REPEAT} seeds`);
   const sentence = element('span', { class: 'sentence' });
   const answer = element('p', { class: 'lead' });
   const warnings = createSentenceList('warnings');
@@ -59,58 +53,33 @@ export function createHeader(
   save.title = 'Save the results as HTML, CSV, Parquet, Vega-Lite or another format';
   save.addEventListener('click', () => post({ type: 'saveData' }));
   changed.addEventListener('click', () => post({ type: 'compareFile' }));
-  failed.title = 'Show the measured value and where it was measured';
-  failed.addEventListener('click', showFailedClaim);
-  repeat.title = `These results rest on one random seed. Write "repeat ${OFFERED_REPEAT}" into the file, and run it`;
-  repeat.addEventListener('click', () => {
-    // This button disappears during the run.
-    button.focus();
-    post({ type: 'writeRepeat' });
-  });
   button.addEventListener('click', () => post({ type: state === 'running' ? 'cancel' : 'run' }));
 
   return {
     element: element(
       'header',
       {},
-      element('div', { class: 'titles' }, title, element('p', { class: 'subtitle' }, name, file)),
-      element('div', { class: 'actions' }, live, save, button),
-      failedClaim,
-      answer,
-      reason,
-      element('div', { class: 'status' }, badge, earlier, changed, failed, repeat, tune.element, sentence),
-      tune.refusal,
-      warnings.element,
+      element(
+        'div',
+        { class: 'title-row' },
+        element('div', { class: 'titles' }, title, element('p', { class: 'subtitle' }, name, file)),
+        element('div', { class: 'actions' }, live, save, button),
+      ),
       progress,
+      answer,
+      failedClaim,
+      warnings.element,
+      table,
+      element('div', { class: 'status' }, changed, element('p', {}, badge, earlier, more, sentence)),
       announcement,
     ),
-    answer,
-    warnings,
-    countWords: () =>
-      [
-        title,
-        name,
-        file,
-        live,
-        save,
-        button,
-        failedClaim,
-        answer,
-        badge,
-        earlier,
-        failed,
-        repeat,
-        tune.element,
-        sentence,
-      ]
-        .filter(({ hidden }) => !hidden)
-        .reduce((sum, part) => sum + countWords(part.textContent), 0),
-    show(view, headline) {
+    runButton: button,
+    show(view, overview, shownWarnings) {
       const { done, total } = progressOf(view.report);
       // A rerun has no report at first.
       if (view.report || experiment.textContent !== view.experiment)
         title.textContent = view.report?.title || view.experiment;
-      title.title = title.textContent;
+      title.title = `${title.textContent} (${view.experiment} in ${view.file})`;
       experiment.textContent = view.experiment;
       name.hidden = title.textContent === view.experiment;
       file.textContent = view.file;
@@ -118,28 +87,28 @@ export function createHeader(
       button.hidden = view.isComparison === true;
       badge.textContent = view.state;
       badge.dataset.state = view.state;
-      answer.replaceChildren(...withBoldNames(headline?.answer ?? ''));
-      answer.hidden = !headline?.answer;
-      answer.classList.toggle('is-warning', view.report?.answer?.isWarning === true);
+      // The headline already says that a run is under way.
+      badge.classList.toggle('visually-hidden', view.state === 'done' || view.state === 'running');
+      const headline = overview?.headline ?? (view.state === 'running' ? 'Running.' : '');
+      answer.replaceChildren(...withBoldNames(overview?.isShort ? keepUnits(headline) : headline));
+      answer.hidden = headline === '';
+      answer.classList.toggle('is-short', overview?.isShort ?? true);
+      answer.classList.toggle('is-warning', view.report?.answer?.isWarning === true && !overview?.isShort);
+      warnings.show(shownWarnings);
       earlier.hidden = !view.earlier;
       earlier.textContent = view.from ?? 'from an earlier session';
       changed.hidden = !view.changed;
       document.body.classList.toggle('is-old', view.changed === true);
       changed.textContent = `out of date: ${whatHasChanged(view)} changed since the run`;
       changed.title = `Show the difference: ${whatHasChanged(view)} changed since the run`;
-      const nFailed = view.report?.expectations.filter(({ passed }) => passed === false).length ?? 0;
-      failed.hidden = nFailed < 2;
-      failed.textContent = `show ${nFailed} failed claims`;
-      repeat.hidden = !offersRepeat(view);
       save.hidden = !view.report || (view.report.rows.length === 0 && !view.report.unfinished);
       live.hidden = view.from !== undefined;
-      sentence.textContent = statusSentence(view);
-      sentence.title = sentence.textContent;
+      sentence.textContent = overview?.table ? evidenceSentence(view, overview.evidence) : statusSentence(view);
       progress.setAttribute('aria-valuemax', String(total));
       progress.setAttribute('aria-valuenow', String(done));
       progress.dataset.state = view.state;
       bar.style.transform = `scaleX(${percentDone(view.report) / 100})`;
-      if (state !== view.state) announcement.textContent = `${view.state}: ${sentence.textContent}`;
+      if (state !== view.state) announcement.textContent = `${view.state}: ${statusSentence(view)}`;
       state = view.state;
     },
   };
@@ -148,13 +117,6 @@ export function createHeader(
 function whatHasChanged({ changedFiles: [first = 'the file', ...others] = [] }: ResultsView): string {
   if (others.length === 0) return `${first} has`;
   return `${first} and ${others.length === 1 ? others[0] : `${others.length} other files`} have`;
-}
-
-/** In a narrow panel, the claims are far below. */
-function showFailedClaim(): void {
-  const claim = document.querySelector<HTMLElement>('.claim[data-verdict="failed"]');
-  claim?.scrollIntoView({ block: 'center' });
-  claim?.querySelector<HTMLElement>('.link')?.focus({ preventScroll: true });
 }
 
 function progressOf(report: ExperimentReport | null): ExperimentReport['progress'] {

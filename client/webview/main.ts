@@ -3,12 +3,12 @@
  * reload of the window.
  */
 
-import type { ChartModel, PointFailure } from '../../runtime/api/report.ts';
-import { headlineOf } from '../../runtime/report/notes/headline.ts';
+import type { ChartModel, PointFailure, PointValues } from '../../runtime/api/report.ts';
 import { withDifference } from '../../runtime/report/updates/difference.ts';
 import type { FirstView, FromPanel, PanelState, ResultsView, ToPanel } from '../messages.ts';
-import { createFirstScreen } from './answer/first-screen.ts';
-import { createReasonLine } from './answer/reason-line.ts';
+import { createAnswerScreen } from './answer/answer-screen.ts';
+import { createNextSteps } from './answer/next-steps.ts';
+import { createPlotPlace } from './answer/plot-place.ts';
 import { createTuneButton } from './answer/tune-button.ts';
 import { createCharts } from './charts/charts.ts';
 import { createClaims } from './claims.ts';
@@ -23,6 +23,7 @@ import { createPointView } from './point-view.ts';
 import { createSearches } from './searches.ts';
 import { createSentenceList } from './sentence-list.ts';
 import { createResultsTable, type ResultsTable } from './table/results-table.ts';
+import { rowOfMark } from './table/row-of-point.ts';
 import { onThemeChange } from './theme.ts';
 import { createUnfinishedRuns, type UnfinishedRuns } from './unfinished-runs.ts';
 import { markedRows, revealRows, withMark } from './worst-point.ts';
@@ -49,12 +50,12 @@ let nRedrawn = 0;
 
 const underAnswer = element('div', { hidden: true });
 const point = createPointView(post, underAnswer);
-const reason = createReasonLine(point.explain);
+const answer = createAnswerScreen(openPointOfTable, () => current && show(current.view));
 const claims = createClaims(post);
 const tune = createTuneButton(post);
 const header = createHeader(
   post,
-  { failedClaim: claims.firstFailure, reason: reason.element, tune },
+  { failedClaim: claims.firstFailure, table: answer.table.element, more: answer.more },
   isLive,
   (isOn) => {
     isLive = isOn;
@@ -62,7 +63,8 @@ const header = createHeader(
     save();
   },
 );
-const firstScreen = createFirstScreen(header, reason);
+const nextSteps = createNextSteps({ post, tune, onExplain: point.explain, onLeave: () => header.runButton.focus() });
+const plotPlace = createPlotPlace(header.element);
 const charts = createCharts({
   hidden,
   settings,
@@ -93,7 +95,7 @@ const notesFold = createFold('Notes', folds, notes.element);
 const parts = [claims.element, failures.element];
 const findings = element('div', { class: 'findings' }, ...parts);
 const overview = element('div', { class: 'overview' }, charts.element, findings);
-const sections = [underAnswer, overview, searches.element, notesFold.element, table.element, charts.ownMetrics];
+const sections = [overview, searches.element, notesFold.element, table.element, charts.ownMetrics];
 document.body.append(header.element, element('main', {}, ...sections));
 
 /** The view on the screen. Parts of the next view that are the same objects are not drawn again. */
@@ -101,6 +103,8 @@ let drawn: ResultsView | undefined;
 /** The next view, while the parts of its difference arrive. */
 let incomplete: ResultsView | undefined;
 let nCharts = 0;
+/** The table whose keys the first chart has drawn, as JSON. */
+let keyedTable: string | undefined;
 let waitingTable: number | undefined;
 let waitingSave: number | undefined;
 /** ms */
@@ -160,30 +164,34 @@ function show(view: ResultsView): void {
   const before = drawn?.report;
   const isNewRun = drawn !== undefined && isOtherRun(drawn, view);
   if (drawn?.experiment === view.experiment && (isNewRun || drawn.changed !== view.changed)) scroll.hold();
-  const headline = view.report && headlineOf(view.report);
-  firstScreen.hold(drawn, view);
-  header.show(view, headline);
+  const isRunning = view.state === 'running';
+  plotPlace.update(isRunning && drawn?.experiment === view.experiment);
+  const { overview: summary, above, details, below } = answer.show(view);
+  header.show(view, summary, above);
   tune.show(view);
-  reason.show(view);
-  notes.show(headline?.notes ?? []);
-  notesFold.setCount(headline?.notes.length ?? 0);
+  nextSteps.show(view, details, below);
+  notes.show(summary?.notes ?? []);
+  notesFold.setCount(summary?.notes.length ?? 0);
   unfinished.show(view);
   point.follow(view);
   // Without charts, a sentence about the state is in their place.
   const isMarked = view.mark !== drawn?.mark;
+  const lead = { table: summary?.table, showKeys: answer.table.showKeys, below: nextSteps.element };
+  const nextTable = JSON.stringify(lead.table);
   if (
     !before ||
     before.charts !== view.report?.charts ||
-    before.scoreboard !== view.report?.scoreboard ||
+    keyedTable !== nextTable ||
     nCharts === 0 ||
     isMarked ||
     isNewRun ||
     view.state !== drawn?.state
   )
-    nCharts = charts.show(marked(view));
+    nCharts = charts.show(marked(view), lead);
+  keyedTable = nextTable;
   claims.show(view.report?.expectations ?? [], view.state !== 'running');
-  firstScreen.fit(view, headline);
-  charts.setBelowFirst([...firstScreen.belowChart, unfinished.element]);
+  charts.setBelowFirst(underAnswer, [unfinished.element]);
+  plotPlace.update(isRunning);
   searches.show(view.report, view.state === 'running');
   if (view.report) failures.show(view.report);
   else failures.element.hidden = true;
@@ -212,6 +220,11 @@ function show(view: ResultsView): void {
   // VS Code may handle key presses in the same thread, between two short tasks.
   if (view.state === 'running' || (view.report?.rows.length ?? 0) > MOST_AT_ONCE) waitingTable = setTimeout(finish);
   else finish();
+}
+
+function openPointOfTable(values: PointValues): void {
+  const row = drawn?.report && rowOfMark(drawn.report, { label: '', at: {}, point: values });
+  if (row) point.open(row, charts.leading() ?? { element: nextSteps.element });
 }
 
 function showTable({ report, mark }: ResultsView, isMarked: boolean): void {

@@ -1,4 +1,4 @@
-/** A list of warnings or notes, hidden while it is empty. */
+/** A list of warnings, details or notes, hidden while it is empty. */
 import { element, prose } from './element.ts';
 
 export interface SentenceList {
@@ -6,7 +6,7 @@ export interface SentenceList {
   show(sentences: readonly string[]): void;
 }
 
-export function createSentenceList(name: 'warnings' | 'notes'): SentenceList {
+export function createSentenceList(name: 'warnings' | 'details' | 'notes'): SentenceList {
   // A long list scrolls, so the keyboard must reach it.
   const root = element('ul', { class: name, 'aria-label': name, tabindex: 0, hidden: true });
   let drawn = '';

@@ -61,7 +61,7 @@ describe('compared runs', () => {
       assert.deepEqual(legend, ['sgd, lr 0.1', 'sgd, lr 0.5', 'adam, lr 0.1']);
       // The loss of x^2 / 2 after three steps from 1.
       assert.equal(joined.rows[1].loss, 0.5 ** 6 / 2);
-      assert.match(joined.answer?.text ?? '', /^`sgd, lr 0\.5` ends with the lowest loss, 0\.00781;/);
+      assert.match(joined.answer?.text ?? '', /^`sgd, lr 0\.5` ends with the lowest loss: 0\.00781 for /);
     }),
   );
 
@@ -219,7 +219,7 @@ describe('the answer of compared runs', () => {
         line('rule', 'pace'),
         'vary (rule, pace) = [(sgd(0.1), 1 s), (momentum(0.2, 0.1), 4 s)]',
       );
-      assert.match(sweep.answer?.text ?? '', /^`sgd` reaches .* first, .*`momentum` ends with/);
+      assert.match(sweep.answer?.text ?? '', /^`sgd` reaches .* first: .*`momentum` ends with/);
       // Only the sweep can be tuned.
       const expected = sweep.answer?.text.replace(', at these rates', '');
       assert.equal(joinReports(comparedRuns(stored)).answer?.text.replace(/`(\w+)[^`]*`/g, '`$1`'), expected);

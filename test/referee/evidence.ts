@@ -26,12 +26,22 @@ export interface Evidence {
 export interface Measured extends Point {
   /** The mean of the recorded values, whatever the outcomes. */
   readonly value: number;
+  readonly values: readonly number[];
   /** By seed: lower is better, and a run that falls short is infinite. */
   readonly scores: readonly number[];
   readonly score: number;
 }
 
 export const mean = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0) / values.length;
+
+/** Student's t for a 95 % interval, by the number of seeds. */
+const T_VALUES: Readonly<Record<number, number>> = { 2: 12.706, 3: 4.303, 4: 3.182, 5: 2.776, 10: 2.262 };
+
+/** Half the width of the 95 % interval of the mean. */
+export function intervalOf(values: readonly number[]): number {
+  const centre = mean(values);
+  return T_VALUES[values.length] * Math.sqrt(mean(values.map((one) => (one - centre) ** 2)) / (values.length - 1));
+}
 
 export const areNear = (a: number, b: number, tolerance = 1e-5): boolean =>
   a === b || Math.abs(a - b) <= tolerance * Math.min(Math.max(Math.abs(a), Math.abs(b)), Number.MAX_VALUE);
@@ -52,6 +62,8 @@ export const hasReached = ({ metrics, isMetOnlyByMean }: SummaryRecord, target =
   !metrics.diverged && !isMetOnlyByMean && Number(metrics.loss) <= target;
 
 export function finalValue({ metrics }: SummaryRecord, label: string): number {
+  // Workers that agree differ by rounding.
+  if (label === 'consensusError' && Number(metrics[label]) < 1e-20) return 0;
   return metrics[label === 'step' ? 'steps' : label] ?? (label === 'wallClock' ? metrics.elapsedTime : null) ?? NaN;
 }
 
@@ -73,7 +85,7 @@ export function measure(point: Point, { form, quantity, better }: Criterion, lev
       run.metrics.diverged || Number.isNaN(values[i]) || (form === 'target' && !hasReached(run, level));
     return fallsShort ? Infinity : better === 'higher' ? 1 / values[i] : values[i];
   });
-  return { ...point, value: mean(values), scores, score: mean(scores) };
+  return { ...point, value: mean(values), values, scores, score: mean(scores) };
 }
 
 /** By 5 % on average, and with every seed. */

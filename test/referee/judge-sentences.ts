@@ -12,8 +12,8 @@ import {
   type Evidence,
   finalValue,
   hasReached,
+  intervalOf,
   isAt,
-  mean,
   measure,
 } from './evidence.ts';
 import { CAUTION_RULES } from './judge-cautions.ts';
@@ -40,9 +40,6 @@ const DATA_RULES: Readonly<Partial<Record<string, DataRule>>> = {
   'search/best': (note, evidence) => (note.statements ? [] : judgeBestTrial(evidence)),
 };
 
-/** Student's t for a 95 % interval, by the number of seeds. */
-const T_VALUES: Readonly<Record<number, number>> = { 3: 4.303, 5: 2.776, 10: 2.262 };
-
 function judgeBestTrial({ report, points, trials, target, expect }: Evidence): readonly number[] {
   const [{ goals, best, nWithinResolution = NaN }] = report.searches!;
   const criterion: Criterion = { form: target ? 'target' : 'final', quantity: goals[0], better: 'lower' };
@@ -54,7 +51,7 @@ function judgeBestTrial({ report, points, trials, target, expect }: Evidence): r
   const { value, score, scores } = measure(points.find((point) => isAt(point, chosen.at))!, criterion, target);
   expect(score === Infinity || areNear(value, best[0].values[0]), 'false/best-value', String(value));
   const n = scores.length;
-  const interval = T_VALUES[n] * Math.sqrt(mean(scores.map((one) => (one - score) ** 2)) / (n - 1));
+  const interval = intervalOf(scores);
   const counts = [n, scores.filter(Number.isFinite).length, nWithinResolution];
   return [value, chosen.value, interval, ...counts, ...Object.values(chosen.at).map(Number)];
 }

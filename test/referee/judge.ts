@@ -1,8 +1,10 @@
-/** The referee: judges the answer, the comparison, the default table and the default charts of a study by its records. */
+/** The referee: judges the answer, its table, the comparison, the default table and the default charts of a study by its records. */
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
+import type { Overview } from '../../runtime/report/overview/overview.ts';
 import { type Evidence, isAt, type Point, pointsOf } from './evidence.ts';
 import { judgeCharts, judgeComparison, judgeTable, verdictOf } from './judge-outputs.ts';
+import { judgeOverview } from './judge-overview.ts';
 import { judgeSentence } from './judge-sentences.ts';
 import type { Study } from './studies.ts';
 
@@ -10,6 +12,7 @@ export interface Submission {
   readonly study: Study;
   readonly report: ExperimentReport;
   readonly latex: string;
+  readonly overview: Overview;
   /** With a trace of every step, if the report compares arrivals. */
   readonly records: readonly RunRecord[];
   readonly reversed?: ExperimentReport;
@@ -22,7 +25,7 @@ export interface Review {
   readonly unchecked: readonly string[];
 }
 
-export function judge({ study, report, latex, records, reversed }: Submission): Review {
+export function judge({ study, report, latex, overview, records, reversed }: Submission): Review {
   const findings: string[] = [];
   const [, target, interval] = /until loss <= ([\d.]+)( every)?/.exec(study.lines[0]) ?? [];
   const trials = pointsOf(records.filter((record) => !('isFresh' in record)));
@@ -45,6 +48,7 @@ export function judge({ study, report, latex, records, reversed }: Submission): 
     judgeComparison(comparison, evidence);
     judgeTable(latex, comparison, evidence);
     judgeCharts(comparison, evidence);
+    judgeOverview(overview, comparison, evidence);
   }
   if (reversed) {
     const [ours, theirs] = [report, reversed].map(verdictOf);

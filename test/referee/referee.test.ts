@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Note } from '../../runtime/api/note.ts';
 import type { Statement } from '../../runtime/api/statement.ts';
+import type { AnswerCell, AnswerTable } from '../../runtime/report/overview/answer-table.ts';
 import { pick, seededStream } from '../seeded.ts';
 import { bySize, itLong } from '../size.ts';
 import { judge, type Review, type Submission } from './judge.ts';
@@ -123,4 +124,51 @@ describe('the referee, given a planted error', () => {
   it('does not count a sentence with a further number as checked', () => {
     assert.equal(judge(withText(/\.$/, ', 7 times less.')).unchecked.length, 1);
   });
+});
+
+describe('the referee, given a planted error on the first screen', () => {
+  let right: Submission;
+
+  before(async () => {
+    right = await submit({
+      lines: [
+        'train softmaxRegression(iris, batch: 8) with method for 20 steps',
+        'vary method = [sgd(0.001), momentum(0.05), adam(0.001)]',
+        'repeat 3',
+      ],
+    });
+    assert.deepEqual(judge(right).findings, []);
+  });
+
+  function withRows(change: (rows: AnswerTable['rows']) => AnswerTable['rows']): Submission {
+    const table = right.overview.table!;
+    return { ...right, overview: { ...right.overview, table: { ...table, rows: change(table.rows) } } };
+  }
+
+  const withCell = (row: number, column: number, change: Partial<AnswerCell>): Submission =>
+    withRows((rows) =>
+      rows.with(row, { ...rows[row], cells: rows[row].cells.with(column, { ...rows[row].cells[column], ...change }) }),
+    );
+
+  const withHeadline = (headline: string): Submission => ({ ...right, overview: { ...right.overview, headline } });
+
+  const PLANTED: readonly (readonly [error: string, finding: string, plant: () => Submission])[] = [
+    ['a loser in the headline', 'overview/headline', () => withHeadline('`momentum` and `sgd` are best.')],
+    ['a headline without the winner', 'overview/headline', () => withHeadline('There is no clear winner.')],
+    ['reversed rows', 'overview/order', () => withRows((rows) => rows.toReversed())],
+    ['a row with another name', 'overview/name', () => withRows((rows) => rows.with(0, { ...rows[0], label: 'sgd' }))],
+    ['a wrong mean', 'overview/value', () => withCell(0, 0, { text: '0.001' })],
+    ['a winner without a mark', 'overview/mark', () => withCell(0, 0, { mark: undefined })],
+    ['a marked loser', 'overview/mark', () => withCell(2, 0, { mark: 'best' })],
+    ['a loser that is called noisy', 'overview/mark', () => withCell(2, 0, { mark: 'noisy' })],
+    ['a wrong interval', 'overview/interval', () => withCell(0, 0, { interval: '± 0.999' })],
+    ['a wrong companion', 'overview/companion', () => withCell(0, 1, { text: '0.123' })],
+  ];
+
+  for (const [error, finding, plant] of PLANTED) {
+    it(`finds ${error}`, () => {
+      const kinds = judge(plant()).findings.map((text) => text.split(':')[0]);
+      assert.ok(kinds.includes(finding), String(kinds));
+    });
+  }
 });

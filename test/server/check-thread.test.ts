@@ -57,7 +57,7 @@ describe('the thread for checks', () => {
     };
     const labels = await labelsOf(await startProcessEditor([], {}));
     assert.deepEqual(labels, await labelsOf(await startMemoryEditor()));
-    assert.match(labels.join('\n'), /^▸ 50 points, ~\n(.*\n)*▸ time ≥ /);
+    assert.match(labels.join('\n'), /^▸ ~\n(.*\n)*▸ time ≥ /);
   });
 
   itLong('tells of errors, and goes on after them', async () => {

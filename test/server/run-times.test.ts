@@ -33,11 +33,11 @@ describe('the time after the title of an experiment', () => {
         await editor.open(text);
         const range = Range.create(0, 0, 9, 0);
         const hints = await editor.request<{ label: string }[]>('textDocument/inlayHint', { range });
-        return hints.find(({ label }) => label.includes('points'))?.label;
+        return hints.find(({ label }) => label.includes('last run'))?.label;
       };
       try {
-        assert.equal(await labelOf(`// A comment.\n${TEXT}`), '▸ 2 points, last run 6.1 s');
-        assert.equal(await labelOf(TEXT.replace('- lr', '- 2 * lr')), '▸ 2 points');
+        assert.equal(await labelOf(`// A comment.\n${TEXT}`), '▸ last run 6.1 s');
+        assert.equal(await labelOf(TEXT.replace('- lr', '- 2 * lr')), undefined);
       } finally {
         editor.close();
       }

@@ -11,7 +11,7 @@ export interface TuneButton {
 }
 
 export function createTuneButton(post: (message: FromPanel) => void): TuneButton {
-  const button = element('button', { type: 'button', class: 'tag tune', hidden: true }, TUNE_TITLE);
+  const button = element('button', { type: 'button', class: 'action tune', hidden: true }, TUNE_TITLE);
   const refusal = element('p', { class: 'refusal', role: 'alert', hidden: true });
   const check = (): void => post({ type: 'tune', action: 'check' });
   let checkedRun: string | undefined;

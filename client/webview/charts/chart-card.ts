@@ -19,8 +19,8 @@ export interface ChartCard {
   readonly element: HTMLElement;
   /** Adds a button to the tools. */
   addTool(title: string, icon: SVGElement, onClick: () => void): HTMLButtonElement;
-  /** Shows the title, unless the header of the panel has it already, and what the chart says in words. */
-  show(chart: ChartModel, report: ChartContext): void;
+  /** Shows the title, unless the header of the panel or the axes have it already, and what the chart says in words. */
+  show(chart: ChartModel, report: ChartContext, isLeading?: boolean): void;
 }
 
 /** `keys` are legends. */
@@ -44,7 +44,7 @@ export function createChartCard(
   return {
     element: element('section', { class: 'chart card' }, head, plot),
     addTool,
-    show(chart, report) {
+    show(chart, report, isLeading = false) {
       const { title } = chart;
       const said = answerBelow(chart, report.answer);
       answer.hidden = said === undefined || said === report.previousAnswer;
@@ -53,18 +53,19 @@ export function createChartCard(
       // Screen readers still find the heading.
       heading.classList.toggle(
         'visually-hidden',
-        title === '' || title === report.title || (onSave !== undefined && repeatsAxes(chart)),
+        title === '' || title === report.title || (onSave !== undefined && repeatsAxes(chart, isLeading)),
       );
       save.setAttribute('aria-label', title ? `Save ${title}: picture, drawing, table or Vega-Lite` : SAVE);
     },
   };
 }
 
-/** The title of a default curve only names its axes. */
-const repeatsAxes = (chart: ChartModel): boolean =>
-  chart.isDefault === true &&
-  isCurveChart(chart) &&
-  chart.series.every(({ name, role }) => role || name === chart.y.label);
+/** The title of a default plot names its axes. Among further charts, it also tells default curves from each other. */
+function repeatsAxes(chart: ChartModel, isLeading: boolean): boolean {
+  if (chart.kind === 'heatmap' || !chart.isDefault || chart.isStacked || chart.facets || chart.networks) return false;
+  if (isLeading) return chart.unfinished !== 'all';
+  return isCurveChart(chart) && chart.series.every(({ name, role }) => role || name === chart.y.label);
+}
 
 const SAVE = 'Save chart as a picture, drawing, table or Vega-Lite';
 

@@ -2,8 +2,8 @@
 import type { ScaleOptions } from 'chart.js';
 import type { ChartModelAxis } from '../../../runtime/api/report.ts';
 import { extent } from '../../../runtime/base/numbers/extent.ts';
-import type { AxisFormat } from '../../../runtime/base/units/axis-format.ts';
-import { type AxisTick, axisTicks, type ZeroEdge } from '../../../runtime/base/units/axis-ticks.ts';
+import type { AxisFormat, AxisTick } from '../../../runtime/base/units/axis-format.ts';
+import { axisTicks, type ZeroEdge } from '../../../runtime/base/units/axis-ticks.ts';
 import { unicodeText } from '../../../runtime/charts/drawing/text-spans.ts';
 import type { Theme } from '../theme.ts';
 import { type CategoryLayout, categoryLayout } from './category-label.ts';

@@ -15,7 +15,10 @@ import { smoothed } from '../../../runtime/charts/drawing/smooth.ts';
 import { stacksOf } from '../../../runtime/charts/drawing/stacked-bars.ts';
 import { unicodeText } from '../../../runtime/charts/drawing/text-spans.ts';
 import { isSummary } from '../../../runtime/charts/tables/summary-table.ts';
+import type { AnswerTable } from '../../../runtime/report/overview/answer-table.ts';
+import { tableKeys, withMuted } from '../../../runtime/report/overview/table-keys.ts';
 import type { ChartSettings } from '../../messages.ts';
+import type { AnswerTableView } from '../answer/answer-table.ts';
 import { element } from '../element.ts';
 import { createPointsTable } from '../table/points-table.ts';
 import { type Mark, type Row, rowOfMark } from '../table/row-of-point.ts';
@@ -26,20 +29,31 @@ import { type ChartCard, type ChartContext, createChartCard, slidersIcon, unzoom
 import { createChartEditor, hasChoices } from './chart-editor.ts';
 import { chartImage } from './chart-image.ts';
 import { isolate } from './isolate.ts';
-import { createLegend } from './legend.ts';
+import { createLegend, type LegendOptions } from './legend.ts';
 import { createLevelKey } from './level-key.ts';
 import { createSmoothingSlider } from './smoothing-slider.ts';
 
 export interface ChartView extends Pick<ChartCard, 'element' | 'addTool'> {
   /** `report` contains the data for other choices of axes. */
   show(model: ChartModel, report: ChartContext): void;
+  /** Makes it the chart of the first screen, or an ordinary one. It takes effect with the next `show`. */
+  setLead(lead: Lead | undefined): void;
   /** Redraws with the colours of the current theme. */
   restyle(): void;
   /** The chart as it is on the screen; `undefined` before the first `show`. */
   shown(): ChartModel | undefined;
-  /** A PNG of it with its title, in Base64. */
+  /** A PNG of it with its title, in Base64. `undefined` if it has grey curves, which a legend could not name. */
   image(): string | undefined;
   dispose(): void;
+}
+
+/** What surrounds the chart of the first screen. */
+export interface Lead {
+  /** The table above it, whose headings can be its legend. */
+  readonly table: AnswerTable | undefined;
+  readonly showKeys: AnswerTableView['showKeys'];
+  /** It follows the plot directly. */
+  readonly below: HTMLElement;
 }
 
 /** What a chart of the report can do. The charts of an opened point have none of it. */
@@ -72,14 +86,25 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
   let zoom: Zoom | undefined;
   let [nAsked, nDrawn] = [0, 0];
   let opening: number | undefined;
+  let lead: Lead | undefined;
+  let hasMuted = false;
 
   const plot = createPlot({ onZoom: setZoom, ...(actions && { onPick }) });
-  const legend = createLegend({
-    onToggle: (name) => changeHidden(() => hidden.delete(name) || hidden.add(name)),
-    onIsolate: (name) =>
-      changeHidden(() => isolate(seriesIn(chosen)?.series.map((one) => one.name) ?? [], hidden, name)),
-    onPoint: (name) => plot.highlight(name !== undefined && hidden.has(name) ? undefined : name),
-  });
+  const controls: LegendOptions = {
+    onToggle(names) {
+      const areHidden = names.every((name) => hidden.has(name));
+      changeHidden(() => {
+        for (const name of names) {
+          if (areHidden) hidden.delete(name);
+          else hidden.add(name);
+        }
+      });
+    },
+    onIsolate: (names) =>
+      changeHidden(() => isolate(seriesIn(chosen)?.series.map((one) => one.name) ?? [], hidden, ...names)),
+    onPoint: (names) => plot.highlight(names.length === 1 && !hidden.has(names[0]) ? names[0] : undefined),
+  };
+  const legend = createLegend(controls);
   const levels = createLevelKey();
   const titles = createAxisTitles();
   const table = createPointsTable();
@@ -108,12 +133,13 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     edit.focus();
     editor.select('yScale', 'log');
   });
+  const abovePlot = element('div', { class: 'above-plot' }, titles.above);
   const body = element(
     'div',
     {},
     editor.element,
     note,
-    titles.above,
+    abovePlot,
     plot.element,
     titles.below,
     caption,
@@ -178,17 +204,20 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     shown = part.kind === 'heatmap' ? part : withHidden(part, hidden);
     const [series, theme] = [seriesIn(part), readTheme()];
     // The sentence is about the whole chart, so that the legend does not move under the pointer.
-    card.show(chosen, written.report);
+    card.show(chosen, written.report, lead !== undefined);
     unzoom.hidden = !zoom;
-    legend.element.hidden = !series || (repeatsAxis(series) && hidden.size === 0);
-    if (series) legend.show(series, theme, hidden);
+    const keys = series && lead?.table && tableKeys(lead.table, series);
+    lead?.showKeys(keys, hidden, controls);
+    const named = keys && new Set(series.series.flatMap(({ name, role }) => (role ? [] : name)));
+    if (series) legend.show(series, theme, hidden, named);
+    legend.element.hidden = !series || !legend.element.firstChild || (repeatsAxis(series) && hidden.size === 0);
     levels.show(series ?? {}, theme);
     titles.show(titlesOf(shown));
     const hint = zoom && isOutOfView(shown) ? ` ${UNZOOM_HINT}` : '';
     note.textContent = problem ?? chartNote({ ...shown, caption: undefined }) + hint;
     note.hidden = note.textContent === '';
-    // A chart over the rate is expected to have diverged runs, so their list follows the plot.
-    const next = series?.placement === 'first' ? caption : titles.above;
+    // On the first screen, a note above the plot would move it during a run.
+    const next = lead || series?.placement === 'first' ? caption : abovePlot;
     if (note.nextElementSibling !== next) next.before(note);
     // A table has its caption in its own note.
     caption.textContent = isSummary(shown) ? '' : unicodeText(shown.caption ?? '');
@@ -200,7 +229,8 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     offer.hidden = edit.hidden || !liesFlat(chosen);
     table.element.hidden = shown.kind === 'heatmap' && shown.summary !== undefined;
     table.show(shown);
-    plot.show(shown);
+    hasMuted = Boolean(keys?.muted.length);
+    plot.show(keys && shown.kind !== 'heatmap' ? withMuted(shown, keys.muted) : shown);
   }
 
   return {
@@ -212,11 +242,23 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
       if (edit.hidden) editor.element.hidden = true;
       void choose(edit.hidden ? {} : editor.show(model, report));
     },
+    setLead(next) {
+      const isChanged = Boolean(lead) !== Boolean(next);
+      lead = next;
+      if (!isChanged) return;
+      card.element.classList.toggle('is-leading', next !== undefined);
+      if (next) {
+        abovePlot.append(legend.element);
+        titles.below.after(next.below);
+      } else {
+        levels.element.before(legend.element);
+      }
+    },
     restyle: () => draw(),
     shown: () => shown,
     image() {
       const picture = plot.picture();
-      if (!shown || !picture) return undefined;
+      if (!shown || !picture || hasMuted) return undefined;
       const frame = { title: shown.title, theme: readTheme(), legend: seriesIn(shown), titles: titlesOf(shown) };
       return chartImage({ ...picture, ...frame, note: chartNote(shown) });
     },

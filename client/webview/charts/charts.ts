@@ -5,13 +5,13 @@ import { type ChartModel, type ExperimentReport, SEARCH_RUNS } from '../../../ru
 import { answerOf } from '../../../runtime/charts/drawing/answer.ts';
 import { heatmapsOf } from '../../../runtime/charts/drawing/facets.ts';
 import { withoutEarlierRun } from '../../../runtime/charts/drawing/without-earlier-run.ts';
-import { isSummary } from '../../../runtime/charts/tables/summary-table.ts';
+import { leadingChart } from '../../../runtime/report/overview/leading-chart.ts';
+import { repeatsTable } from '../../../runtime/report/overview/overview.ts';
 import type { ChartSettings, EarlierChart, ResultsView } from '../../messages.ts';
-import { createScoreboard, type Scoreboard } from '../answer/scoreboard.ts';
 import { createEarlierRun, withEarlier } from '../earlier-run.ts';
 import { element } from '../element.ts';
 import type { PointOrigin } from '../point-view.ts';
-import { type ChartView, createChartView } from './chart-view.ts';
+import { type ChartView, createChartView, type Lead } from './chart-view.ts';
 import { figureImage } from './figure-image.ts';
 import { createSmallCharts } from './small-charts.ts';
 
@@ -21,10 +21,12 @@ export interface Charts {
   readonly searchProgress: HTMLElement;
   /** Contains the default charts of the `measure` lines of bodies. */
   readonly ownMetrics: HTMLElement;
-  /** Puts the visible parts below the first chart. */
-  setBelowFirst(parts: readonly HTMLElement[]): void;
+  /** Puts the visible parts below the first chart, after `anchor`. */
+  setBelowFirst(anchor: HTMLElement, parts: readonly HTMLElement[]): void;
   /** Returns the number of charts. */
-  show(view: ResultsView): number;
+  show(view: ResultsView, lead: Lead): number;
+  /** The first chart on the screen, below which a point of the table opens. */
+  leading(): PointOrigin | undefined;
   restyle(): void;
   /** The charts as they are on the screen. */
   shown(): readonly ChartModel[];
@@ -65,11 +67,12 @@ export function createCharts({
   const charts: ChartView[] = [];
   /** The main charts and what belongs to them, from top to bottom. */
   let ordered: readonly HTMLElement[] = [];
+  let leading: ChartView | undefined;
   const earlier = createEarlierRun();
-  const small = createSmallCharts({ shown: () => charts[0]?.shown(), smoothing: () => settings[0]?.smoothing });
-  const scoreboard: Scoreboard = createScoreboard((row) =>
-    onOpenPoint(row, { element: scoreboard.element, chart: charts[0]?.shown() }),
-  );
+  const small = createSmallCharts({
+    shown: () => (leading ?? charts[0])?.shown(),
+    smoothing: () => settings[0]?.smoothing,
+  });
   let experiment: string | undefined;
   /** The last chart of the earlier run that was drawn with other options, per chart. */
   const redrawn: { readonly key: string; readonly model: Promise<ChartModel | null> }[] = [];
@@ -92,7 +95,7 @@ export function createCharts({
         onToggle() {
           onToggle();
           // The first chart draws itself after this call.
-          if (index === 0) queueMicrotask(small.redraw);
+          if (index === 0 || charts[index] === leading) queueMicrotask(small.redraw);
         },
         onOpenPoint: (row) => onOpenPoint(row, { element: charts[index].element, chart: charts[index].shown() }),
         onSave: () => onSave(index),
@@ -103,27 +106,27 @@ export function createCharts({
     );
   }
 
-  /** The small charts follow the charts of the file's `chart` lines, or else the first chart and its scoreboard. */
-  function order(models: readonly ChartModel[], report: ExperimentReport | null): void {
+  /** The small charts follow the charts of the file's `chart` lines, or else the first chart. */
+  function order(models: readonly ChartModel[], report: ExperimentReport | null, lead: Lead): void {
     const containerOf = (model: ChartModel, index: number): HTMLElement => {
       if (index === 0 || model.kind === 'heatmap') return root;
       if (model.x.label === SEARCH_RUNS && report?.searches?.length) return searchProgress;
       return model.placement === 'last' ? ownMetrics : root;
     };
     const all = models.map((model, i) => ({ model, part: charts[i].element, container: containerOf(model, i) }));
+    leading = report ? charts[leadingChart(models, report)] : undefined;
+    const repeated = all.find(
+      ({ model, part }) => report && part !== leading?.element && repeatsTable(model, report, lead.table),
+    );
+    repeated?.part.remove();
     const partsIn = (container: HTMLElement) =>
-      all.filter((one) => one.container === container).map(({ part }) => part);
+      all.filter((one) => one.container === container && one !== repeated).map(({ part }) => part);
     arrange(searchProgress, partsIn(searchProgress));
     arrange(ownMetrics, partsIn(ownMetrics));
-    const leading = all.find(({ model }) => model.kind !== 'heatmap' && model.placement === 'first') ?? all.at(0);
-    // The default table of tuned methods is their scoreboard.
-    const tuned = all.find(({ model }) => isSummary(model) && model.title === report?.scoreboard?.title);
-    const board = scoreboard.show(report) ? scoreboard.element : tuned?.part;
-    const top = leading ? [leading.part, ...(board ? [board] : [])] : [];
-    if (!top.includes(scoreboard.element)) scoreboard.element.remove();
-    const parts = [...new Set([...top, ...partsIn(root)])];
+    for (const chart of charts) chart.setLead(chart === leading ? lead : undefined);
+    const parts = [...new Set([leading?.element ?? lead.below, ...partsIn(root)])];
     const anchor = all.findLast(({ model, container }) => !model.isDefault && container === root) ?? all.at(0);
-    ordered = anchor ? parts.toSpliced(Math.max(top.length, parts.indexOf(anchor.part) + 1), 0, small.element) : [];
+    ordered = anchor ? parts.toSpliced(Math.max(1, parts.indexOf(anchor.part) + 1), 0, small.element) : parts;
     arrange(root, ordered);
   }
 
@@ -131,11 +134,12 @@ export function createCharts({
     element: root,
     searchProgress,
     ownMetrics,
-    setBelowFirst(parts) {
+    setBelowFirst(anchor, parts) {
       for (const part of parts) if (part.hidden) part.remove();
-      arrange(root, ordered.toSpliced(1, 0, ...parts.filter(({ hidden }) => !hidden)));
+      arrange(root, ordered.toSpliced(1, 0, anchor, ...parts.filter(({ hidden }) => !hidden)));
     },
-    show(view) {
+    leading: () => leading && { element: leading.element, chart: leading.shown() },
+    show(view, lead) {
       const { report } = view;
       const models = earlier.beside(view);
       if (experiment !== undefined && experiment !== view.experiment) {
@@ -146,14 +150,14 @@ export function createCharts({
       const isDrawable = models.some(hasValues);
       // The charts of the last run stay, dimmed, until the next one has something to show.
       const isWaiting = view.state === 'running' && !isDrawable && charts.length > 0;
-      for (const part of [...charts, scoreboard, small]) part.element.inert = isWaiting;
+      for (const part of [...charts, small]) part.element.inert = isWaiting;
       if (isWaiting) return 0;
       placeholder.hidden = isDrawable || (report !== null && models.length === 0 && report.rows.length > 0);
       placeholder.textContent = emptySentence(view);
       const wanted = isDrawable ? models : [];
       for (const chart of charts.splice(wanted.length)) chart.dispose();
       for (const index of wanted.keys()) charts[index] ??= add(index);
-      order(wanted, report);
+      order(wanted, report, lead);
       wanted.forEach((model, index) => {
         const previousAnswer = index > 0 ? answerOf(wanted[index - 1]) : undefined;
         if (report) charts[index].show(model, { ...report, previousAnswer });
@@ -171,9 +175,8 @@ export function createCharts({
       if (!shown) return undefined;
       const model = withoutEarlierRun(shown);
       const isFolded = charts[index].element.closest('.fold:not([open])') !== null;
-      return width === undefined && !isFolded && model === shown
-        ? charts[index].image()
-        : figureImage({ ...model, width });
+      const isAsOnScreen = width === undefined && !isFolded && model === shown && charts[index].element.isConnected;
+      return (isAsOnScreen ? charts[index].image() : undefined) ?? figureImage({ ...model, width });
     },
   };
 }

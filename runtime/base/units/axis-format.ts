@@ -7,6 +7,12 @@ import { MAX_DIGITS } from './distinct-digits.ts';
 import { bestUnit, commonUnit, DIGITS, formatNumber, formatQuantity, shownUnit } from './format.ts';
 import { powerOfTenTicks, powerOfTwoTicks } from './ticks.ts';
 
+export interface AxisTick {
+  /** In base units. */
+  readonly value: number;
+  readonly label: string;
+}
+
 export interface AxisFormat {
   readonly title: string;
   /** Base units per displayed unit: the chart draws `value / factor`. */
@@ -15,6 +21,8 @@ export interface AxisFormat {
   labels(drawn: readonly number[]): string[];
   /** The ticks between two displayed values, at most `nMost`; `undefined` if chart.js selects them. */
   ticks: ((min: number, max: number, nMost: number) => number[]) | undefined;
+  /** For a logarithmic axis with a few values: ticks at these, in ascending order. They are used if there is room. */
+  readonly marks?: readonly AxisTick[];
   /** Whether the values are counts, which need no ticks between integers. */
   readonly isCount: boolean;
 }

@@ -2,7 +2,7 @@
 import type { ChartModelAxis } from '../../api/report.ts';
 import { extent } from '../numbers/extent.ts';
 import { compareWithinRounding } from '../numbers/rounding.ts';
-import { axisFormat } from './axis-format.ts';
+import { type AxisFormat, axisFormat } from './axis-format.ts';
 import { axisTicks, type ZeroEdge } from './axis-ticks.ts';
 
 export interface Tick {
@@ -27,15 +27,16 @@ export interface ScaleOptions {
   /** Share of the range that stays empty at each end. */
   readonly room?: number;
   readonly zero?: ZeroEdge | undefined;
+  readonly marks?: AxisFormat['marks'];
 }
 
 /** `values` are all values that must be visible, in base units. */
 export function chartScale(
   axis: ChartModelAxis,
   values: readonly number[],
-  { fromZero = false, room = 0, zero }: ScaleOptions = {},
+  { fromZero = false, room = 0, zero, marks }: ScaleOptions = {},
 ): ChartScale {
-  const format = axisFormat(axis, values);
+  const format = { ...axisFormat(axis, values), marks };
   const isLog = axis.scale === 'log';
   const place = isLog ? Math.log : (value: number) => value;
   const back = isLog ? Math.exp : (at: number) => at;

@@ -9,6 +9,7 @@ import {
   barsStyle,
   besideStyle,
   lineStyle,
+  MUTED,
   pointMarker,
   pointsStyle,
   type SeriesStyle,
@@ -79,6 +80,7 @@ export function styleOf(
   series: ChartSeries,
   index: number,
 ): SeriesStyle {
+  if (series.isMuted) return MUTED;
   if (series.role === undefined) {
     const own = FORMS[kind].style(series, seriesLooks(all)[index]);
     return isSmall && own.marker ? { ...own, marker: smaller(own.marker) } : own;

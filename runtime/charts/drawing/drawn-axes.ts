@@ -4,10 +4,10 @@ import type { ChartModelAxis, SeriesChartModel } from '../../api/report.ts';
 import { shownValue } from '../../base/expr/shown-value.ts';
 import { extent } from '../../base/numbers/extent.ts';
 import { equalWithinRounding } from '../../base/numbers/rounding.ts';
-import { type AxisFormat, axisFormat, axisTitle } from '../../base/units/axis-format.ts';
+import { type AxisFormat, type AxisTick, axisFormat, axisTitle } from '../../base/units/axis-format.ts';
 import type { ZeroEdge } from '../../base/units/axis-ticks.ts';
 import { distinctLabels } from '../../base/units/distinct-digits.ts';
-import { formatQuantity, shownUnit } from '../../base/units/format.ts';
+import { commonUnit, formatQuantity, shownUnit } from '../../base/units/format.ts';
 import { FORMS } from './chart-forms.ts';
 import { isDrawn, isOmitted, logEnds, zeroEdge } from './log-scale.ts';
 import { shortValues } from './short-labels.ts';
@@ -62,7 +62,7 @@ function workedOut(model: SeriesChartModel): DrawnAxes {
   const along = placement(isStartCut ? { scale: x.scale } : x, positions);
   const heights = all.filter((point) => isDrawn(point, model)).map((point) => point.y);
   const up = placement(y, heights, bandEnds(model), FORMS[kind].isGrouped);
-  const xFormat = axisFormat(x, along.values);
+  const xFormat = { ...axisFormat(x, along.values), marks: hasScale ? marksOf(model) : undefined };
   const yFormat = axisFormat(y, heights.map(up.place));
   const texts = distinctLabels(groups?.map((group) => shownValue(group, x)) ?? [], shownUnit(x));
   const labels = new Map(shortValues(texts).map((label, i) => [groups?.[i], label]));
@@ -78,6 +78,18 @@ function workedOut(model: SeriesChartModel): DrawnAxes {
     y: yFormat,
     titles: { along: groups ? axisTitle(x) : xFormat.title, up: yFormat.title },
   };
+}
+
+/** More values get round ticks. */
+const MAX_MARKS = 9;
+
+/** The values of a sweep along a logarithmic axis, such as 4, 8, 16 and 32 ranks. */
+function marksOf({ kind, x, series, contours, draw }: SeriesChartModel): readonly AxisTick[] | undefined {
+  if (x.scale !== 'log' || kind !== 'line' || contours || draw === 'curves') return undefined;
+  const positions = series.flatMap(({ role, points }) => (role ? [] : points.map((point) => Number(point.x))));
+  const values = [...new Set(positions)].filter((value) => value > 0).sort((a, b) => a - b);
+  if (values.length > MAX_MARKS) return undefined;
+  return distinctLabels(values, commonUnit(x, values), 3).map((label, i) => ({ value: values[i], label }));
 }
 
 interface Placement {

@@ -1,7 +1,8 @@
-/** The sentence below a table or figure that names its incomplete runs. */
+/** The sentence below a table or figure that names or counts its incomplete runs. */
 import type { ChartModel } from '../../api/report.ts';
 
-const MAX_NAMED = 8;
+/** More points are only counted. */
+const MAX_NAMED = 3;
 
 export interface IncompletePoint {
   /** Empty for the only point of an experiment. */
@@ -16,7 +17,10 @@ export function incompleteText(
 ): { readonly incomplete: string } | undefined {
   const inCells = model?.kind === 'heatmap' ? model.summary?.outcomes?.flat().filter(Boolean) : undefined;
   if (points.length === 0 || points.length === inCells?.length) return undefined;
-  const named = points.slice(0, MAX_NAMED).map(({ name, outcome }) => (name ? `${name} (${outcome})` : outcome));
-  const more = points.length > MAX_NAMED ? `; and ${points.length - MAX_NAMED} more` : '';
-  return { incomplete: `Incomplete runs: ${named.join('; ')}${more}.` };
+  if (points.length > MAX_NAMED) {
+    const [outcome, ...others] = new Set(points.map((point) => point.outcome));
+    return { incomplete: `Incomplete runs: ${points.length} points${others.length === 0 ? ` (${outcome})` : ''}.` };
+  }
+  const named = points.map(({ name, outcome }) => (name ? `${name} (${outcome})` : outcome));
+  return { incomplete: `Incomplete runs: ${named.join('; ')}.` };
 }

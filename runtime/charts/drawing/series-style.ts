@@ -52,6 +52,8 @@ const LONGEST_MARKED = 200;
 const MOST_PALE = 60;
 const PALE = 0.45;
 
+export const MUTED: SeriesStyle = { ink: 'faint', opacity: PALE, line: { dash: [], width: 1 } };
+
 /** Markers without an area, which are drawn with strokes in their colour. */
 export const isStrokes = (marker: Marker): boolean => marker === 'star' || marker === 'crossRot';
 

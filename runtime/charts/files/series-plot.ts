@@ -27,13 +27,13 @@ export interface SeriesPlot {
 
 /** `size` is about that of the plot, in px. */
 export function seriesPlot(model: SeriesChartModel, size: Pick<Rectangle, 'width' | 'height'>): SeriesPlot {
-  const { groups, labelOf, positionOf, heightOf, zero, xs, ys } = drawnAxes(model);
+  const { groups, labelOf, positionOf, heightOf, zero, xs, ys, x: format } = drawnAxes(model);
   const { fromZero, isGrouped, room: margin = 0 } = FORMS[model.kind];
   const isFitted = fromZero && !startsAtZero(model);
   const room = model.contours ? 0 : margin;
   const x = groups
     ? chartScale({ ...model.x, unit: '', scale: 'linear' }, [0, groups.length])
-    : chartScale(model.x, model.x.range ?? xs, { zero: zero.x, ...(!model.x.range && { room }) });
+    : chartScale(model.x, model.x.range ?? xs, { zero: zero.x, marks: format.marks, ...(!model.x.range && { room }) });
   const y = chartScale(model.y, model.y.range ?? ys, {
     zero: zero.y,
     ...(!model.y.range && { fromZero: fromZero && !isFitted, room: isGrouped || isFitted ? 0.04 : room }),

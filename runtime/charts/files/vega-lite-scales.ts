@@ -4,7 +4,7 @@
  */
 import type { ChartModelAxis, ChartPoint, SeriesChartModel } from '../../api/report.ts';
 import { extent } from '../../base/numbers/extent.ts';
-import { axisFormat, axisTitle } from '../../base/units/axis-format.ts';
+import { type AxisFormat, axisFormat, axisTitle } from '../../base/units/axis-format.ts';
 import { axisTicks, type ZeroEdge } from '../../base/units/axis-ticks.ts';
 import { distinctDigits } from '../../base/units/distinct-digits.ts';
 import { allCells, type ColouredCells, colourScale } from '../drawing/colour-scale.ts';
@@ -33,6 +33,7 @@ export function quantity(
   axis: ChartModelAxis,
   values: readonly number[] = [],
   zero?: ZeroEdge,
+  marks?: AxisFormat['marks'],
 ): Specification {
   const log = axis.scale === 'log' && { type: 'log', ...(axis.unit === 'B' && { base: 2 }) };
   const range = axis.range ?? extent(values);
@@ -43,11 +44,16 @@ export function quantity(
     ...(!log && { zero: false }),
   };
   const scale = (log || zoom) && { scale: { ...log, ...zoom } };
-  return { field, type: 'quantitative', title: titleOf(axis), axis: guideOf(axis, range, zero), ...scale };
+  return { field, type: 'quantitative', title: titleOf(axis), axis: guideOf(axis, range, zero, marks), ...scale };
 }
 
 /** Sizes and bandwidths get SI prefixes, such as 4M, because the data are in base units. 0.85 stays 0.85. */
-function guideOf(axis: ChartModelAxis, [min, max]: readonly [number, number], zero?: ZeroEdge): Specification {
+function guideOf(
+  axis: ChartModelAxis,
+  [min, max]: readonly [number, number],
+  zero?: ZeroEdge,
+  marks?: AxisFormat['marks'],
+): Specification {
   // As mantissas, because integers are always printed in full.
   const power = 10 ** Math.floor(Math.log10(Math.max(Math.abs(min), Math.abs(max))));
   const digits =
@@ -58,7 +64,9 @@ function guideOf(axis: ChartModelAxis, [min, max]: readonly [number, number], ze
     ) + 2;
   const format = axis.unit.startsWith('B') ? `${digits > DIGITS ? `.${digits}` : ''}~s` : `.${digits}~g`;
   if (axis.scale !== 'log' || !(min < max)) return { format };
-  const values = axisTicks(axisFormat(axis, [min, max]), min, max, MAX_TICKS, zero).map(({ value }) => value);
+  const values = axisTicks({ ...axisFormat(axis, [min, max]), marks }, min, max, MAX_TICKS, zero).map(
+    ({ value }) => value,
+  );
   // With a plain format, Vega leaves some ticks of a logarithmic axis without a label.
   const label = `format(datum.value, '${format}')`;
   if (!zero || zero.at >= zero.least) return { format, values, labelExpr: label };
@@ -73,7 +81,7 @@ export interface PositionEncoding {
 }
 
 export function positionEncoding(chart: SeriesChartModel): PositionEncoding {
-  const { groups, positionOf, heightOf, xs, ys, zero } = drawnAxes(chart);
+  const { groups, positionOf, heightOf, xs, ys, zero, x } = drawnAxes(chart);
   const isFitted = chart.kind === 'line' && !startsAtZero(chart);
   const [bottom, top] = chart.y.range ?? extent(chart.y.scale === 'log' || isFitted ? ys : [0, ...ys]);
   const drawn = (point: ChartPoint, field: Field): ChartPoint[Field] | null => {
@@ -93,7 +101,7 @@ export function positionEncoding(chart: SeriesChartModel): PositionEncoding {
   return {
     channel(field) {
       const name = moved.includes(field) ? DRAWN[field] : field;
-      if (field === 'x') return quantity(name, chart.x, xs, zero.x);
+      if (field === 'x') return quantity(name, chart.x, xs, zero.x, x.marks);
       return { ...(isFitted && { scale: { zero: false } }), ...quantity(name, chart.y, ys, zero.y) };
     },
     fieldsOf: (point) => Object.fromEntries(moved.map((field) => [DRAWN[field], drawn(point, field)])),

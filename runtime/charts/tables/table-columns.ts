@@ -11,7 +11,7 @@ export interface TableColumns {
   readonly asked: readonly ReportColumn[];
   /** Further metrics that tell rows apart. For a single row, those that are not 0. */
   readonly telling: readonly ReportColumn[];
-  /** Metrics that are constant or 0. */
+  /** Metrics that are constant or 0, and `flowTime`. */
   readonly folded: readonly ReportColumn[];
 }
 
@@ -31,7 +31,8 @@ export function tableColumns(report: ExperimentReport, lets: readonly string[] =
   ];
   const asked = [...new Set(names)].flatMap((name) => metrics.find((metric) => metric.name === name) ?? []);
   const others = metrics.filter((metric) => !asked.includes(metric));
-  const telling = others.filter(says);
+  // `flowTime` only multiplies the steps by the learning rate.
+  const telling = others.filter((metric) => metric.name !== 'flowTime' && says(metric));
   return { asked, telling, folded: others.filter((metric) => !telling.includes(metric)) };
 }
 

@@ -122,6 +122,7 @@ optimizer optimisticAdam(lr: positive, beta1: fraction = 0, beta2: fraction = 0.
       kind: 'choice',
       doc: 'The second moment that scales the steps.',
       default: 'local',
+      neutral: 'none',
       choices: {
         local: 'Every worker uses its own second moment, which leaves a bias if the data of the workers differ.',
         shared: 'Second moments are averaged with neighbours, as iterates are.',

@@ -86,6 +86,7 @@ optimizer outerDecay(lr: positive, decay: real = 0, decaySteps: count = 0) {
       kind: 'choice',
       doc: 'The feedback weights, which carry errors to the hidden layer.',
       default: 'random',
+      neutral: 'own',
       choices: {
         random: 'Fixed random weights, from the same distribution as the initial outer weights.',
         own: 'The outer weights themselves: backpropagation.',

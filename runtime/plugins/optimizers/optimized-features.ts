@@ -108,6 +108,7 @@ optimizer leverageFeatures(features: count, epsilon: positive = 0.001, regulariz
       kind: 'choice',
       doc: 'Distribution from which frequencies are drawn.',
       default: 'optimized',
+      neutral: 'plain',
       choices: {
         optimized: 'By their leverage, which depends on the distribution of the samples.',
         plain: 'By the kernel alone, with probabilities Q(v) / sum Q: random Fourier features, for comparison.',

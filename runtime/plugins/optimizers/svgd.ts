@@ -95,6 +95,7 @@ optimizer steinImages(lr: positive, bandwidth: positive, group: group = trivial)
       kind: 'choice',
       doc: 'The kernel, which defines how particles influence each other.',
       default: 'equivariant',
+      neutral: 'plain',
       choices: {
         equivariant:
           'Uses all images of the particles and the scores at these images; equal to `plain` if the group has one element.',

@@ -115,7 +115,7 @@ function arrivals(training: Training, comparison: Comparison, nArrived: number):
   const [verdict, ...others] = describeComparison(comparison);
   if (verdict) {
     const text =
-      nArrived < results.nFinished ? `${count}: ${continued(verdict.text).replaceAll(goal, 'it')}` : verdict.text;
+      nArrived < results.nFinished ? `${count}; ${continued(verdict.text).replaceAll(goal, 'it')}` : verdict.text;
     return [{ ...verdict, code, text, data: { ...verdict.data, ...counts } }, ...others];
   }
   const data = { ...(limits.length === 1 && { levelOf: target.metric, level: limits[0] }), ...counts };

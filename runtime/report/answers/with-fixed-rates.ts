@@ -14,10 +14,10 @@ export function withFixedRates(report: ExperimentReport, experiment: Experiment)
   const lines = andList(tuningLines(fixed, 'lr', experiment.repeat).map((line) => `\`${line}\``));
   const caveat = caveatText(report.comparison?.criteria[0].caveat);
   const ending = verdict.text.endsWith(`${caveat}.`) ? `${caveat}.` : '.';
-  const text = `${verdict.text.slice(0, -ending.length)}, at these rates${ending}`;
+  const text = `${verdict.text.slice(0, -ending.length)}, at these learning rates${ending}`;
   return {
     ...report,
     answer: composeAnswer([{ ...verdict, text }, ...others], report.answer),
-    fixedRates: { canTune: true, advice: `To tune each method, write \`lr\` for its rate, and add ${lines}.` },
+    fixedRates: { canTune: true, advice: `To tune each method, write \`lr\` for its learning rate, and add ${lines}.` },
   };
 }

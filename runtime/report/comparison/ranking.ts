@@ -85,6 +85,12 @@ export function bestByMean(ranking: Ranking): readonly Entry[] {
   return leadersOf(ranking).filter((entry, i) => entry === ranking.byMean[i] && isComplete(entry));
 }
 
+/** The leaders whose means are behind a beaten candidate. They vary too much to be beaten themselves. */
+export function noisyLeaders(ranking: Ranking): readonly Entry[] {
+  const best = new Set(bestByMean(ranking));
+  return leadersOf(ranking).filter((entry) => isComplete(entry) && !best.has(entry));
+}
+
 /** A candidate wins nothing where it is alone. */
 export const winnerOf = ({ entries, nLeaders }: Ranking): Entry | undefined =>
   nLeaders === 1 && entries.length > 1 ? entries[0] : undefined;

@@ -8,20 +8,27 @@ import { BEST_POINT, isPartial } from '../../charts/drawing/search-answer.ts';
 
 export interface Headline {
   readonly answer: string | undefined;
-  /** The end of `answer`, if it has a second sentence. */
-  readonly continuation?: string;
   readonly warnings: readonly string[];
   readonly notes: readonly string[];
 }
 
 const isDescription = ({ role }: Note): boolean => role === 'description';
 
+/** The main sentence of an answer, and those that continue it. */
+export function verdictOf(answer: Answer | undefined): readonly Note[] {
+  const sentences = sentencesOf(answer);
+  const start = Math.max(
+    0,
+    sentences.findIndex(({ role }) => role === 'answer'),
+  );
+  const end = sentences.findIndex(({ data }, i) => i > start && !data?.continuesAnswer);
+  return sentences.slice(start, end < 0 ? undefined : end);
+}
+
 export function headlineOf(report: ExperimentReport): Headline {
   const sentences = sentencesOf(report.answer);
-  const answer = sentences.find(({ role }) => role === 'answer') ?? sentences.at(0);
-  const fromAnswer = answer ? sentences.slice(sentences.indexOf(answer)) : [];
-  const end = fromAnswer.findIndex((note) => note !== answer && !note.data?.continuesAnswer);
-  const verdict = end < 0 ? fromAnswer : fromAnswer.slice(0, end);
+  const verdict = verdictOf(report.answer && { ...report.answer, sentences });
+  const [answer] = verdict;
   const others = [
     ...sentences.filter((note) => !verdict.includes(note)),
     ...searchWarnings(report, answer),
@@ -32,7 +39,6 @@ export function headlineOf(report: ExperimentReport): Headline {
   const fidelity = engines ? [`the network is simulated with fidelity ${engines}`] : [];
   return {
     answer: composeAnswer(verdict, report.answer)?.text,
-    ...(verdict.length > 1 && { continuation: verdict[1].text }),
     warnings: [...failed, ...others.filter((note) => !isDescription(note)).map(textOfNote)].map(asSentence),
     notes: [...others.filter(isDescription).map(textOfNote), ...fidelity].map(asSentence),
   };
@@ -48,7 +54,7 @@ export function splitDescriptions(answer: Answer | undefined): {
   return { text: kept?.text ?? '', notes: others.filter(isDescription).map(textOfNote) };
 }
 
-const asSentence = (text: string): string =>
+export const asSentence = (text: string): string =>
   text.replace(/^[a-z](?=[a-z]*:? (?!=))/, (first) => first.toUpperCase()).replace(/[^.?!]$/, '$&.');
 
 /** The answer of several independent searches covers only the best one. */

@@ -41,10 +41,10 @@ describe('inlay hints', () => {
       await hinted(FILE),
       `topology pod = torus(8, 8, bandwidth: 16 GB/s) «▸ 64 ranks, 256 directed links»
 let big = 2 * 32 MiB «▸ 64 MiB»
-experiment sizes "Sizes" { «▸ 24 points»
+experiment sizes "Sizes" {
   allreduce size on pod using alg «▸ time ≥ 1.01 µs … 2.06 ms»
   vary size = 32 KiB .. big by *2 «▸ 12 values»
-  vary alg = [ring, multitree] «▸ 2 values»
+  vary alg = [ring, multitree]
   chart line(«x:» size, «y:» time, «series:» alg)
 } «▸ ranks alg by lowest time, for each size»
 `,
@@ -89,21 +89,17 @@ experiment sizes "Sizes" { «▸ 24 points»
     );
   });
 
-  it('are on the first line of an experiment without a title', async () => {
-    const text = 'experiment e {\n  allreduce 1 MiB on ring(4, bandwidth: 1 GB/s) using ring\n}\n';
-    assert.match(await hinted(text), /^experiment e \{ «▸ 1 point»/);
-  });
-
-  it('have the number of seeds per point', async () => {
+  it('do not repeat the lens, a list of values, or the name of a data set or a file', async () => {
     const text =
-      'experiment e {\n  train quadratic(2, 1) with sgd(lr: lr) for 3 steps\n  vary lr = [0.1, 0.2]\n  repeat 5\n}\n';
-    assert.match(await hinted(text), /^experiment e \{ «▸ 2 points × 5 seeds»/);
+      'experiment e {\n  train softmaxRegression(iris) with sgd(lr: lr) for 3 steps\n  vary lr = [0.1, 0.2]\n}';
+    assert.ok((await hinted(text)).startsWith(text));
+    assert.doesNotMatch(await hinted('let table = fromCsv("./a.csv")'), /file:/);
   });
 
   it('have the estimated time of a long experiment', async () => {
     const text =
       'experiment e {\n  train quadratic(dimension: 100) with sgd(lr: lr) for 1_000_000 steps\n  vary lr = [0.1, 0.2]\n  repeat 20\n}\n';
-    assert.match(await hinted(text), /^experiment e \{ «▸ 2 points × 20 seeds, ~30 s»/);
+    assert.match(await hinted(text), /^experiment e \{ «▸ ~30 s»/);
   });
 
   it('have the names of positional arguments, but not for items of a list', async () => {
@@ -124,7 +120,7 @@ experiment sizes "Sizes" { «▸ 24 points»
   it('are available for valid parts while the file has an error', async () => {
     const hints = await hinted(FILE.replace('using alg', 'using agl'));
     assert.ok(hints.includes('«▸ 64 MiB»') && hints.includes('«▸ 64 ranks, 256 directed links»'), hints);
-    assert.ok(!hints.includes('points»'), hints);
+    assert.ok(!hints.includes('values»'), hints);
     assert.equal(await hinted('let a = b + 1\nlet b = a\nlet c = \n'), 'let a = b + 1\nlet b = a\nlet c = \n');
   });
 
@@ -134,7 +130,8 @@ experiment sizes "Sizes" { «▸ 24 points»
   });
 
   itLong('can be switched off, each kind by its setting', async () => {
-    const text = `${FILE}optimizer mine { x = x - average(gradientAt(x)) }\n`;
+    const slow = 'experiment slow { train quadratic(dimension: 100) with sgd(lr: 0.1) for 50_000_000 steps }';
+    const text = `${FILE}optimizer mine { x = x - average(gradientAt(x)) }\n${slow}\n`;
     const all = (await hinted(text)).match(/«.*?»/g)?.length ?? 0;
     for (const kind of Object.keys(HINTS)) {
       setHints({ [kind]: false });

@@ -9,8 +9,10 @@ async function stepped(marked: string, n: number): Promise<string | undefined> {
   const { document, position } = await atCursor(marked);
   const found = numberAt(document, position, builtinCatalog);
   if (!found) return undefined;
+  // The limits reach the editor as JSON.
+  const limits = JSON.parse(JSON.stringify(found.limits));
   let text = document.textDocument.getText(found.range);
-  for (let i = 0; i < Math.abs(n); i++) text = stepNumber(text, Math.sign(n), found.limits)?.text ?? text;
+  for (let i = 0; i < Math.abs(n); i++) text = stepNumber(text, Math.sign(n), limits)?.text ?? text;
   return text;
 }
 
@@ -21,6 +23,8 @@ describe('the number at the cursor', () => {
     ['topology p = torus(8, 8, bandwidth: 25 GB|/s)', 1, '26 GB/s'],
     ['topology p = torus(8, 8, bandwidth: 25 GB/s|)', -1, '24 GB/s'],
     ['topology p = torus(|8, 8, bandwidth: 25 GB/s)', -20, '1'],
+    ['optimizer o = sgd(lr: 0.5|)', 1, '0.6'],
+    ['optimizer o = sgd(lr: 0.5|)', -1, '0.4'],
     ['let x = 0.1|', -1, '0.09'],
     [experiment('seed 2|'), -5, '1'],
     [experiment('repeat 1|'), 1, '2'],

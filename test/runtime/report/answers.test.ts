@@ -132,14 +132,20 @@ describe('the answer of a training', () => {
       'measure trace(every: 2)',
       'chart line(x: wallClock, y: loss, series: name)',
     );
-    assert.match(report.answer?.text ?? '', /^`quick` reaches a loss of 0.001 first, after 5 s; `slow` after 30 s/);
+    assert.match(
+      report.answer?.text ?? '',
+      /^`quick` reaches a loss of 0.001 first: 5 s for `quick` and 30 s for `slow`/,
+    );
     assert.match(answerOf(report.charts[0]) ?? '', / reaches /);
     assert.equal(writeReport(report, { lets: [], notes: [] }).match(/ reaches /g)?.length, 1);
   });
 
   it('speaks of the metric that its chart shows', async () => {
     const lines = [descent('for 5 steps'), 'vary rate = [0.1, 0.5]', 'chart line(x: rate, y: 2 * distance)'];
-    assert.match((await reportOf(...lines)).answer?.text ?? '', /^`rate = 0.5` has the lowest 2 \* distance: 0.0625; /);
+    assert.match(
+      (await reportOf(...lines)).answer?.text ?? '',
+      /^`rate = 0.5` has the lowest 2 \* distance: 0.0625 for /,
+    );
   });
 
   it('counts steps without a clock, and knows that an accuracy rises', async () => {

@@ -46,6 +46,13 @@ describe('results of a file that is edited', () => {
     await until('the results are current', () => view()?.changed === undefined);
   });
 
+  it('are old while the experiment has an error', async () => {
+    await replace(document, '16 GB/s', '16 GB');
+    await until('the results are old', () => view()?.changed === true);
+    await replace(document, '16 GB', '16 GB/s');
+    await until('the results are current', () => view()?.changed === undefined);
+  });
+
   describe('after a step of a number', () => {
     const settings = () => vscode.workspace.getConfiguration('syncline.liveRuns');
     const time = () => Number(view()?.report?.rows.at(-1)?.time);

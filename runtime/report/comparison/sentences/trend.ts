@@ -32,7 +32,7 @@ import {
   type Words,
 } from './clause.ts';
 import { shortfallClauses } from './one-ranking.ts';
-import { atMost, criterionText, MAX_ALL_NAMED, nameOf, namesOf } from './phrases.ts';
+import { atMost, criterionText, MAX_ALL_NAMED, nameOf, namesOf, plainCriterionText } from './phrases.ts';
 
 export function trendClause(trend: Trend): Clause {
   const { standings, axis, extremum } = trend;
@@ -42,6 +42,15 @@ export function trendClause(trend: Trend): Clause {
   const hasSameUnit = axis.unit !== '' && axis.unit === standings.criterion.quantity.unit;
   const subject = hasSameUnit ? `Over ${quoted(axis.name)}, the` : 'The';
   return say`${subject} ${criterionText(standings.criterion, ranking.level)} ${shape}${shortfallClauses({ ranking, standings })}.`;
+}
+
+/** A plain rise or fall without its values. `undefined` for other shapes, whose sentences are their finding. */
+export function trendHeadline(trend: Trend): string | undefined {
+  const { shape, sweep, axis, standings } = trend;
+  const [ranking] = standings.rankings;
+  const isPlain = shape === 'plain' && isMonotonic(sweep) && sweep.length === ranking.entries.length;
+  const subject = plainCriterionText(standings.criterion, ranking.level);
+  return isPlain ? `The ${subject} ${directionWord(trend)} with ${quoted(axis.name)}.` : undefined;
 }
 
 export const directionWord = ({ sweep }: Trend): 'rises' | 'falls' => (changeOver(sweep) > 0 ? 'rises' : 'falls');

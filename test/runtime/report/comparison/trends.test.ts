@@ -4,7 +4,7 @@ import { readReport } from '../../../../runtime/base/records/report-schema.ts';
 import { exportedCharts } from '../../../../runtime/charts/files/exported-charts.ts';
 import { tableColumns } from '../../../../runtime/charts/tables/table-columns.ts';
 import { summaryOf } from '../../../../runtime/host/runs/run-summary.ts';
-import { withArrivalColumn } from '../../../../runtime/report/comparison/arrival-column.ts';
+import { answerTable } from '../../../../runtime/report/overview/answer-table.ts';
 import { reportOf } from '../report-of.ts';
 
 const timed = (rate: string, pace: string, stop = 'for 10 steps'): string =>
@@ -99,16 +99,16 @@ describe('the table of a race', () => {
   it('has the time to the common loss, which can order the points unlike their total time', async () => {
     const report = await reportOf(`train quadratic([1]) with method across workers(2, computeTime: pace) for 10 steps
       vary (method, pace) = [(sgd(0.5), 1 s), (sgd(0.95), 2 s)]`);
-    const { metrics, rows } = withArrivalColumn(report);
-    const { name } = metrics.at(-1)!;
-    assert.match(name, /^time to reach a loss of/);
+    const { quantities, rows } = answerTable(report)!;
+    assert.deepEqual(quantities.slice(0, 2), ['time', 'loss']);
+    assert.deepEqual(
+      report.rows.map((row) => row.wallClock),
+      [10, 20],
+    );
     // 0.05 ^ 3 is the first power below 0.5 ^ 10.
     assert.deepEqual(
-      rows.map((row) => [row.wallClock, row[name]]),
-      [
-        [10, 10],
-        [20, 6],
-      ],
+      rows.map(({ cells: [{ text, unit }] }) => `${text} ${unit}`),
+      ['6 s', '10 s'],
     );
   });
 });

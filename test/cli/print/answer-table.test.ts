@@ -1,11 +1,12 @@
-/** The scoreboard in the terminal and on pages, and the answer at the end of a terminal. */
+/** The table of the answer in the terminal, the scoreboard on pages, and the end of a terminal. */
 import assert from 'node:assert/strict';
+import { formatAnswerTable } from '../../../cli/print/format-answer-table.ts';
 import { formatCharts, formatReport } from '../../../cli/print/format-report.ts';
-import { formatScoreboard } from '../../../cli/print/format-scoreboard.ts';
 import type { Environment } from '../../../driver/environment.ts';
 import type { ExperimentReport } from '../../../runtime/api/report.ts';
 import { reportsHtml } from '../../../runtime/charts/files/report-html.ts';
 import { writeReport } from '../../../runtime/report/assistant/write-report.ts';
+import { answerTable } from '../../../runtime/report/overview/answer-table.ts';
 import { reportOf } from '../../runtime/report/report-of.ts';
 
 const SWEEP = [
@@ -19,43 +20,48 @@ const printed = (report: ExperimentReport, isTTY: boolean, format = formatReport
     .trimEnd()
     .split('\n');
 
-describe('the scoreboard', () => {
+describe('the table of the answer in a terminal', () => {
   let report: ExperimentReport;
   before(async () => {
     report = await reportOf(...SWEEP, SIZES);
   });
 
+  const whole = (width: number): string => formatAnswerTable(answerTable(report, { isWhole: true })!, width);
+
   it('has all its cells within any width', () => {
     for (const width of [40, 50, 80]) {
-      const text = formatScoreboard(report, width);
+      const text = whole(width);
       assert.ok(
         text.split('\n').every(({ length }) => length <= width),
         text,
       );
-      assert.equal(text.match(/\d \*/g)?.length, 6, text);
+      assert.equal(text.match(/\* \d/g)?.length, 6, text);
       assert.match(text, /binomialTree/);
     }
   });
 
-  it('precedes the answer at the end of a terminal, and is not piped', () => {
+  it('stands between the headline and the evidence at the end, and is not piped', () => {
+    const table = formatAnswerTable(answerTable(report)!, 80);
     for (const format of [formatReport, formatCharts]) {
-      const [shown, piped] = [true, false].map((isTTY) => printed(report, isTTY, format));
-      assert.ok(shown.join('\n').endsWith(`${formatScoreboard(report, 80)}\n${piped[1]}`));
-      assert.doesNotMatch(piped.join('\n'), /The table shows/);
+      const [shown, piped] = [true, false].map((isTTY) => printed(report, isTTY, format).join('\n'));
+      assert.ok(shown.endsWith(`.\n${table}5 of 6 columns`), shown);
+      assert.ok(piped.includes(report.answer!.text.replaceAll('`', '')));
+      assert.doesNotMatch(piped, /5 of 6 columns/);
     }
   });
 
-  it('marks the same cells on a page and for a language model', () => {
+  it('has as many marks as the scoreboard on a page and for a language model', () => {
     const marked = (text: string, mark: RegExp): readonly string[] => [...text.matchAll(mark)].map(([, cell]) => cell);
-    const expected = marked(formatScoreboard(report, 80), /(\S+) \*/g);
-    assert.deepEqual(marked(reportsHtml([report]), /<td><b>(.+?)</g), expected);
-    assert.deepEqual(marked(writeReport(report, { lets: [], notes: [] }), /\*\*(.+?)\*\*/g), expected);
+    const onPage = marked(reportsHtml([report]), /<td><b>(.+?)</g);
+    assert.equal(onPage.length, whole(80).match(/\* \d/g)?.length);
+    assert.deepEqual(marked(writeReport(report, { lets: [], notes: [] }), /\*\*(.+?)\*\*/g), onPage);
   });
 
-  it('does not repeat a written table, or the rows of one axis', async () => {
-    const table = 'chart table(row: alg, column: size, value: time)';
-    assert.equal(formatScoreboard(await reportOf(...SWEEP, SIZES, table), 80), '');
-    assert.equal(formatScoreboard(await reportOf(...SWEEP, 'let size = 1 MB'), 80), '');
+  it('replaces the table of rows unless that adds a point or a column', async () => {
+    const hasRows = (one: ExperimentReport): boolean => printed(one, true).some((line) => line.startsWith('├'));
+    assert.equal(hasRows(report), true);
+    assert.equal(hasRows(await reportOf(...SWEEP, 'vary size = [1 MB]')), false);
+    assert.equal(hasRows(await reportOf(...SWEEP, 'vary size = [1 MB]', 'let twice = 2 * time')), true);
   });
 });
 

@@ -1,0 +1,69 @@
+/** Arranges the overview of a report around the first plot: at most one warning above it, and all others below. */
+
+import type { PointValues } from '../../../runtime/api/report.ts';
+import { type Overview, overviewOf } from '../../../runtime/report/overview/overview.ts';
+import type { ResultsView } from '../../messages.ts';
+import { element } from '../element.ts';
+import { type AnswerTableView, createAnswerTable } from './answer-table.ts';
+
+export interface AnswerScreen {
+  readonly table: AnswerTableView;
+  /** The link that shows all rows and columns of the table, and cuts it again. */
+  readonly more: HTMLElement;
+  /** Draws the table. Before the first record of a rerun, the last one stays, dimmed. */
+  show(view: ResultsView): Arrangement;
+}
+
+export interface Arrangement {
+  readonly overview: Overview | undefined;
+  /** The warnings above the table. */
+  readonly above: readonly string[];
+  /** The sentences and the warnings below the plot. */
+  readonly details: readonly string[];
+  readonly below: readonly string[];
+}
+
+/** `onResize` is called to draw the view again, after the user has expanded or cut the table. */
+export function createAnswerScreen(onOpenPoint: (point: PointValues) => void, onResize: () => void): AnswerScreen {
+  const table = createAnswerTable(onOpenPoint);
+  const more = element('button', { type: 'button', class: 'link more', hidden: true });
+  let isWhole = false;
+  let experiment: string | undefined;
+  more.addEventListener('click', () => {
+    isWhole = !isWhole;
+    onResize();
+  });
+
+  return {
+    table,
+    more,
+    show(view) {
+      const { report, state } = view;
+      const isSame = experiment === view.experiment;
+      experiment = view.experiment;
+      isWhole &&= isSame;
+      const overview = report ? overviewOf(report, { isRunning: state === 'running', isWhole }) : undefined;
+      table.element.inert = !report && state === 'running' && isSame;
+      if (!table.element.inert) table.show(overview?.table);
+      const part = overview?.table?.part;
+      more.hidden = !overview?.table || !(part || isWhole);
+      more.textContent = part ?? 'Show less';
+      more.title = part ? 'Show the whole table' : '';
+      more.setAttribute('aria-expanded', String(isWhole));
+      return { overview, ...arranged(view, overview) };
+    },
+  };
+}
+
+/** A failed claim takes the place of the warning. Of a warning with advice, only the first sentence stands above. */
+function arranged({ report }: ResultsView, overview: Overview | undefined): Omit<Arrangement, 'overview'> {
+  const { warnings = [], details = [] } = overview ?? {};
+  if (!report?.charts.length) return { above: warnings, details, below: [] };
+  if (warnings.length === 0 || report.expectations.some(({ passed }) => passed === false))
+    return { above: [], details, below: warnings };
+  const [finding, ...advice] = warnings[0].split(/(?<=[^A-Z]\.) (?=[A-Z][a-z])/);
+  // A full stop between backticks belongs to a name.
+  const isWhole = advice.length === 0 || finding.split('`').length % 2 === 0;
+  if (isWhole) return { above: warnings.slice(0, 1), details, below: warnings.slice(1) };
+  return { above: [finding], details: [advice.join(' '), ...details], below: warnings.slice(1) };
+}

@@ -1,0 +1,152 @@
+/** The table under the headline. A row opens its point, and the keys of its headings are the legend of the first chart. */
+
+import type { PointValues } from '../../../runtime/api/report.ts';
+import type { AnswerCell, AnswerTable, Heading } from '../../../runtime/report/overview/answer-table.ts';
+import type { TableKey, TableKeys } from '../../../runtime/report/overview/table-keys.ts';
+import { labelNode } from '../charts/label-node.ts';
+import { createLegendButton, type LegendOptions, showLegendButton } from '../charts/legend.ts';
+import { CLICK_HINT } from '../charts/plot-view.ts';
+import { element } from '../element.ts';
+import { readTheme } from '../theme.ts';
+
+export interface AnswerTableView {
+  readonly element: HTMLElement;
+  show(table: AnswerTable | undefined): void;
+  /** `hidden` are the names of the hidden series of the chart that the keys belong to. */
+  showKeys(keys: TableKeys | undefined, hidden: ReadonlySet<string>, legend: LegendOptions): void;
+}
+
+interface KeyButton {
+  readonly button: HTMLButtonElement;
+  readonly label: string;
+  key?: TableKey;
+}
+
+const MARK_TITLES = { best: 'Best', noisy: 'Too noisy to rank' } as const;
+
+export function createAnswerTable(onOpenPoint: (point: PointValues) => void): AnswerTableView {
+  // A wide table scrolls, so the keyboard must reach it.
+  const root = element('div', { class: 'answer-table', tabindex: 0, role: 'region', 'aria-label': 'Comparison' });
+  root.hidden = true;
+  let drawn = '';
+  let rowKeys: readonly KeyButton[] = [];
+  let columnKeys: readonly KeyButton[] = [];
+  let legend: LegendOptions | undefined;
+
+  function keyButton({ label }: Heading): KeyButton {
+    const own: KeyButton = {
+      label,
+      button: createLegendButton(
+        () => own.key?.names ?? [],
+        () => legend,
+      ),
+    };
+    own.button.hidden = true;
+    return own;
+  }
+
+  function openButton(point: PointValues | undefined, ...content: readonly (Node | string)[]): HTMLElement {
+    if (!point) return element('span', {}, ...content);
+    return element('button', { type: 'button', class: 'open-run', title: CLICK_HINT }, ...content);
+  }
+
+  function headOf({ corner, quantities, columns }: AnswerTable): readonly HTMLElement[] {
+    const heading = (text: string, key?: KeyButton): HTMLElement =>
+      element('th', { scope: 'col' }, key?.button ?? '', labelNode(text));
+    if (columns.length === 1) return [element('tr', {}, ...[corner, ...quantities].map((text) => heading(text)))];
+    const ofColumns = quantities.flatMap((_, q) =>
+      columns.map(({ label }, c) => heading(label, q === 0 ? columnKeys[c] : undefined)),
+    );
+    if (quantities.length === 1) return [element('tr', {}, heading(quantities[0]), ...ofColumns)];
+    const groups = quantities.map((text) => element('th', { scope: 'colgroup', colspan: columns.length }, text));
+    return [
+      element('tr', { class: 'quantities' }, element('td'), ...groups),
+      element('tr', {}, heading(corner), ...ofColumns),
+    ];
+  }
+
+  /** With one column, the name opens the point. Otherwise each value of the criterion opens its own. */
+  function rowOf({ label, cells }: AnswerTable['rows'][number], key: KeyButton, nColumns: number): HTMLElement {
+    const name = openButton(nColumns === 1 ? cells[0].point : undefined, labelNode(label));
+    const values = cells.map((cell, c) => {
+      const content = contentOf(cell);
+      const hasButton = nColumns > 1 && c < nColumns;
+      const classes = cell.isMissing ? 'is-missing' : cell.mark && `is-${cell.mark}`;
+      return element('td', { class: classes }, ...(hasButton ? [openButton(cell.point, ...content)] : content));
+    });
+    const row = element('tr', {}, element('th', { scope: 'row' }, element('div', {}, key.button, name)), ...values);
+    row.addEventListener('click', (event) => {
+      const path = event.composedPath();
+      const clicked = cells.find((_, c) => path.includes(values[c]));
+      const { point } = clicked ?? cells.find(({ mark }) => mark === 'best') ?? cells[0];
+      if (point && !path.includes(key.button)) onOpenPoint(point);
+    });
+    return row;
+  }
+
+  return {
+    element: root,
+    show(table) {
+      root.hidden = !table;
+      const next = JSON.stringify(table) ?? '';
+      if (next === drawn) return;
+      drawn = next;
+      const buttons = (): readonly HTMLElement[] => [...root.querySelectorAll('button')];
+      const focused = buttons().findIndex((button) => button === document.activeElement);
+      rowKeys = table?.rows.map(keyButton) ?? [];
+      columnKeys = table?.columns.map(keyButton) ?? [];
+      if (!table) return root.replaceChildren();
+      const shown = withUnitsAbove(table);
+      const rows = shown.rows.map((row, r) => rowOf(row, rowKeys[r], table.columns.length));
+      const head = element('thead', {}, ...headOf(shown));
+      const isNarrow = table.quantities.length * table.columns.length === 1;
+      root.replaceChildren(element('table', { class: isNarrow && 'is-narrow' }, head, element('tbody', {}, ...rows)));
+      // The keys are visible after the chart has been drawn.
+      if (focused >= 0) queueMicrotask(() => buttons()[focused]?.focus({ preventScroll: true }));
+    },
+    showKeys(keys, hidden, options) {
+      legend = options;
+      const theme = readTheme();
+      const showSide = (buttons: readonly KeyButton[], side: TableKeys['rows'] = []): void => {
+        for (const [i, own] of buttons.entries()) {
+          const key = side[i];
+          own.key = key;
+          own.button.hidden = !key;
+          if (!key) continue;
+          const isShown = key.names.some((name) => !hidden.has(name));
+          const entry = { name: own.label, series: key.colour, sample: key.sample };
+          showLegendButton(own.button, entry, { theme, isShown, hasOthers: true });
+          own.button.append(element('span', { class: 'visually-hidden' }, `Series ${own.label}`));
+        }
+      };
+      showSide(rowKeys, keys?.rows);
+      showSide(columnKeys, keys?.columns);
+      root.classList.toggle('has-keys', Boolean(keys?.rows.length));
+    },
+  };
+}
+
+/** A grid is narrower if the unit that all its values share is in its heading. */
+function withUnitsAbove(table: AnswerTable): AnswerTable {
+  const { quantities, columns, rows } = table;
+  const [unit, ...others] = new Set(
+    rows.flatMap(({ cells }) => cells.flatMap((cell) => (cell.isMissing && !cell.unit ? [] : cell.unit))),
+  );
+  const hasValues = rows.some(({ cells }) => cells.some(({ isMissing }) => !isMissing));
+  if (columns.length === 1 || quantities.length > 1 || !hasValues || !unit || others.length > 0) return table;
+  return {
+    ...table,
+    quantities: [`${quantities[0]} [${unit}]`],
+    rows: rows.map((row) => ({ ...row, cells: row.cells.map((cell) => ({ ...cell, unit: '' })) })),
+  };
+}
+
+function contentOf({ text, interval, unit, mark }: AnswerCell): readonly (Node | string)[] {
+  const title = mark && MARK_TITLES[mark];
+  return [
+    mark === 'noisy' ? element('b', { class: 'doubt', title }, '? ') : '',
+    mark === 'best' ? element('strong', { title }, text) : text,
+    interval ? element('small', {}, ` ${interval}`) : '',
+    unit && ` ${unit}`,
+  ];
+}

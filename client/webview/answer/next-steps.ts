@@ -1,0 +1,82 @@
+/** What follows the first plot: one row of next steps, the reason or what a rerun has changed, and further sentences. */
+
+import { OFFERED_REPEAT } from '../../../runtime/api/write-request.ts';
+import { pointsToExplain } from '../../../runtime/report/explanation/points-to-explain.ts';
+import { pointName } from '../../../runtime/report/looks/point-look.ts';
+import { reasonOf } from '../../../runtime/report/reason/reason.ts';
+import type { FromPanel, ResultsView } from '../../messages.ts';
+import { element, withBoldNames } from '../element.ts';
+import { keepUnits } from '../keep-units.ts';
+import { offersRepeat } from '../offers-repeat.ts';
+import { createSentenceList } from '../sentence-list.ts';
+import type { Row } from '../table/row-of-point.ts';
+import { createRerunSentence } from './rerun-sentence.ts';
+import type { TuneButton } from './tune-button.ts';
+
+export interface NextSteps {
+  readonly element: HTMLElement;
+  /** `details` are results and advice; `warnings` are those for which the header has no room. */
+  show(view: ResultsView, details: readonly string[], warnings: readonly string[]): void;
+}
+
+export interface NextStepsOptions {
+  post(message: FromPanel): void;
+  readonly tune: Pick<TuneButton, 'element' | 'refusal'>;
+  onExplain(points: readonly Row[]): void;
+  /** Called before a run starts, during which the buttons disappear. */
+  onLeave(): void;
+}
+
+export function createNextSteps({ post, tune, onExplain, onLeave }: NextStepsOptions): NextSteps {
+  const button = (name: string, text: string): HTMLButtonElement =>
+    element('button', { type: 'button', class: `action ${name}` }, text);
+  const repeat = button('repeat', `Run ${OFFERED_REPEAT} seeds`);
+  const explain = button('explain', 'Explain');
+  const failed = button('failed', '');
+  const steps = element('div', { class: 'next-steps' }, repeat, tune.element, explain, failed);
+  const reason = element('p', { class: 'reason' });
+  const details = createSentenceList('details');
+  const warnings = createSentenceList('warnings');
+  const changeOf = createRerunSentence();
+  let points: readonly Row[] = [];
+  repeat.title = `These results rest on one random seed. Write "repeat ${OFFERED_REPEAT}" into the file, and run it`;
+  repeat.addEventListener('click', () => {
+    onLeave();
+    post({ type: 'writeRepeat' });
+  });
+  explain.addEventListener('click', () => onExplain(points));
+  failed.title = 'Show the measured value and where it was measured';
+  failed.addEventListener('click', showFailedClaim);
+
+  const root = element('div', { class: 'below-plot' }, steps, tune.refusal, reason, details.element, warnings.element);
+  return {
+    element: root,
+    show(view, sentences, moreWarnings) {
+      const { report, state } = view;
+      const change = changeOf(view);
+      details.show(sentences);
+      warnings.show(moreWarnings);
+      // During a run, the winner can still change.
+      const final = state === 'running' ? null : report;
+      points = final ? pointsToExplain(final) : [];
+      const names = final ? points.flatMap((point, index) => pointName(final, point, points[1 - index]) || []) : [];
+      explain.hidden = points.length === 0;
+      explain.title = `Run ${names.join(' and ') || 'it'} again with one change at a time, and list the changes that help`;
+      repeat.hidden = !offersRepeat(view);
+      const nFailed = final?.expectations.filter(({ passed }) => passed === false).length ?? 0;
+      failed.hidden = nFailed < 2;
+      failed.textContent = `Show ${nFailed} failed claims`;
+      // Cancelled runs and reports of earlier versions have no stored reason.
+      const text = final && (change ?? final.reason ?? reasonOf(final));
+      reason.hidden = !text;
+      reason.replaceChildren(...withBoldNames(keepUnits(text ?? '')));
+    },
+  };
+}
+
+/** In a narrow panel, the claims are far below. */
+function showFailedClaim(): void {
+  const claim = document.querySelector<HTMLElement>('.claim[data-verdict="failed"]');
+  claim?.scrollIntoView({ block: 'center' });
+  claim?.querySelector<HTMLElement>('.link')?.focus({ preventScroll: true });
+}

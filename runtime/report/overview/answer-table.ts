@@ -1,0 +1,227 @@
+/** The table under the headline: the scoreboard with its companions, cut to a size that can be read at a glance. */
+
+import type { Criterion, Quantity } from '../../api/comparison.ts';
+import type { Bound, ExperimentReport, HeatmapModel, PointValues, TableSummary } from '../../api/report.ts';
+import { compareWithinRounding } from '../../base/numbers/rounding.ts';
+import { valueHeadings } from '../../charts/drawing/short-labels.ts';
+import { countOfArrivals, isSummary } from '../../charts/tables/summary-table.ts';
+import { criterionText } from '../comparison/sentences/phrases.ts';
+import { type NumberText, numberTexts } from './number-texts.ts';
+
+export interface AnswerCell extends NumberText {
+  /** `best` for a winner or a leader, `noisy` for a candidate that varies too much to be ranked. */
+  readonly mark?: 'best' | 'noisy';
+  /** Whether the text says why there is no value. */
+  readonly isMissing?: boolean;
+  readonly point?: PointValues;
+}
+
+export interface Heading {
+  readonly label: string;
+  /** The points of its row or column, including those that the table omits. */
+  readonly points: readonly PointValues[];
+}
+
+export interface AnswerTable {
+  /** The axes of the rows. */
+  readonly corner: string;
+  /** The criterion, and then its companions. */
+  readonly quantities: readonly string[];
+  /** Each quantity has all of them. A single column has no label. */
+  readonly columns: readonly Heading[];
+  /** `cells` has the columns of the first quantity, then those of the second. */
+  readonly rows: readonly (Heading & { readonly cells: readonly AnswerCell[] })[];
+  /** `5 of 12 rows`, if the table is cut. */
+  readonly part?: string;
+}
+
+export interface TableOptions {
+  /** While runs are missing, rows keep the order of the file, and nothing is marked. */
+  readonly isRunning?: boolean;
+  /** Whether a large table has all its rows and columns. */
+  readonly isWhole?: boolean;
+}
+
+const MAX_ROWS = 8;
+/** The rows of a table that is cut, and the most that a table without candidates has. */
+const FEW_ROWS = 5;
+const MAX_COLUMNS = 5;
+/** More columns of values leave no room for companions and intervals. */
+const FEW_COLUMNS = 4;
+/** Longer names, in characters, leave room for only one companion. */
+const SHORT_NAME = 24;
+
+/** One cell of the scoreboard. */
+interface Entry {
+  readonly row: number;
+  readonly column: number;
+  readonly mean: number | null;
+  readonly point?: PointValues;
+}
+
+interface Layout {
+  readonly corner: string;
+  readonly columnLabels: readonly string[];
+  readonly rows: readonly { readonly label: string; readonly entries: readonly Entry[] }[];
+}
+
+type Scoreboard = HeatmapModel & { readonly summary: TableSummary };
+
+/** `undefined` if the report has no scoreboard, or one that no short table can summarize. */
+export function answerTable(
+  report: Pick<ExperimentReport, 'scoreboard' | 'comparison' | 'charts'>,
+  { isRunning = false, isWhole = false }: TableOptions = {},
+): AnswerTable | undefined {
+  const { scoreboard: board, comparison, charts } = report;
+  if (!board || !isSummary(board) || !board.sources || !comparison) return undefined;
+  const { leaders, noisy } = board.summary;
+  const first = charts.at(0);
+  const grid = layoutOf(board, first?.kind === 'heatmap' && !first.summary && first.y.label === board.x.label);
+  const hasRivals = comparison.candidates.length > 0;
+  const hasConditions = comparison.criteria[0].nConditions > 1;
+  const isLarge = grid.rows.length > MAX_ROWS || (!hasConditions && grid.columnLabels.length > MAX_COLUMNS);
+  if (hasRivals ? isLarge && hasConditions : isLarge || grid.rows.length > FEW_ROWS) return undefined;
+
+  const { corner, columnLabels, rows: all } = isLarge ? inOneColumn(grid, board) : grid;
+  const isRanked = isLarge || (columnLabels.length === 1 && typeof board.y.values[0] !== 'number');
+  const ordered = isRanked && !isRunning ? all.toSorted((a, b) => byMean(a.entries[0], b.entries[0], board)) : all;
+  const markOf = ({ row, column }: Entry): AnswerCell['mark'] =>
+    isRunning ? undefined : leaders?.[row][column] ? 'best' : noisy?.[row][column] ? 'noisy' : undefined;
+  const rows =
+    isLarge && !isWhole
+      ? ordered.filter(({ entries }, i) => i < FEW_ROWS || markOf(entries[0]) === 'noisy').slice(0, MAX_ROWS)
+      : ordered;
+  const leadersAt = columnLabels.map((_, c) => rows.map(({ entries }) => markOf(entries[c]) === 'best').join());
+  const columns = isWhole ? [...columnLabels.keys()] : chosenColumns(leadersAt);
+  const entries = columns.map((c) => rows.map((row) => row.entries[c]));
+
+  const hasShortNames = rows.every(({ label }) => label.length <= SHORT_NAME);
+  // Companions of a grid need a further line of headings, which would move the plot during a run.
+  const nFitting = isRunning && columns.length > 1 ? 0 : Math.floor(FEW_COLUMNS / columns.length) - 1;
+  const companions = board.summary.companions?.slice(0, Math.max(0, Math.min(nFitting, hasShortNames ? 2 : 1))) ?? [];
+  const cells = [
+    ...entries.map((column) => criterionCells(column, board, markOf, isWhole || columns.length <= FEW_COLUMNS)),
+    ...companions.flatMap(({ quantity, cells: means, bounds }) =>
+      entries.map((column) => companionCells(column, quantity, means, bounds)),
+    ),
+  ];
+  const part =
+    (rows.length < all.length && `${rows.length} of ${all.length} rows`) ||
+    (columns.length < columnLabels.length && `${columns.length} of ${columnLabels.length} columns`);
+  return {
+    corner,
+    quantities: [criterionHeading(comparison.criteria[0]), ...companions.map(({ quantity }) => quantity.label)],
+    columns: columns.map((c) => ({ label: columnLabels[c], points: pointsOf(all.map((row) => row.entries[c])) })),
+    rows: rows.map(({ label, entries: own }, r) => ({
+      label,
+      points: pointsOf(own),
+      cells: cells.map((column) => column[r]),
+    })),
+    ...(part && { part }),
+  };
+}
+
+const pointsOf = (entries: readonly Entry[]): readonly PointValues[] =>
+  entries.flatMap(({ point }) => (point ? [point] : []));
+
+/** A table above a heatmap `isTransposed` if that gives it the same sides. */
+function layoutOf({ x, y, cells, summary, sources = [] }: Scoreboard, isTransposed: boolean): Layout {
+  const points = new Map(sources.map((source) => [JSON.stringify([source.y, source.x]), source.point]));
+  const entryAt = (row: number, column: number): Entry => ({
+    row,
+    column,
+    mean: cells[row][column],
+    point: points.get(JSON.stringify([y.values[row], x.values[column]])),
+  });
+  const ofRows = summary.rowLabels ?? valueHeadings(y, y.values);
+  const ofColumns = x.label === '' ? [''] : (summary.columnLabels ?? valueHeadings(x, x.values));
+  const [rowLabels, columnLabels] = isTransposed ? [ofColumns, ofRows] : [ofRows, ofColumns];
+  return {
+    corner: isTransposed ? x.label : y.label,
+    columnLabels,
+    rows: rowLabels.map((label, r) => ({
+      label,
+      entries: columnLabels.map((_, c) => (isTransposed ? entryAt(c, r) : entryAt(r, c))),
+    })),
+  };
+}
+
+function inOneColumn({ rows, columnLabels }: Layout, { x, y }: Scoreboard): Layout {
+  const joined = (...names: readonly string[]): string => names.filter(Boolean).join(', ');
+  return {
+    corner: joined(y.label, x.label),
+    columnLabels: [''],
+    rows: rows.flatMap(({ label, entries }) =>
+      entries.map((entry, c) => ({ label: joined(label, columnLabels[c]), entries: [entry] })),
+    ),
+  };
+}
+
+/** Best first. Misses follow the values, and then come the points without any number. */
+function byMean(a: Entry, b: Entry, { summary }: Scoreboard): number {
+  if (a.mean !== null && b.mean !== null)
+    return (summary.best === 'highest' ? -1 : 1) * compareWithinRounding(a.mean, b.mean);
+  const classOf = ({ mean, row, column }: Entry): number =>
+    mean !== null ? 0 : typeof summary.lowerBounds?.[row][column] === 'number' ? 1 : 2;
+  return classOf(a) - classOf(b);
+}
+
+/** Both ends, then both sides of each change of the leaders, then the middles of the widest gaps. */
+function chosenColumns(leadersAt: readonly string[]): readonly number[] {
+  const all = [...leadersAt.keys()];
+  if (all.length <= MAX_COLUMNS) return all;
+  const chosen = new Set([0, all.length - 1]);
+  const changes = all.filter((c) => c > 0 && leadersAt[c] !== leadersAt[c - 1]);
+  // Each set of leaders gets a column before any gets a second one.
+  const isNew = (c: number): boolean => ![...chosen].some((other) => leadersAt[other] === leadersAt[c]);
+  for (const c of changes) if (chosen.size < MAX_COLUMNS && isNew(c)) chosen.add(c);
+  for (const c of changes.flatMap((change) => [change - 1, change])) if (chosen.size < MAX_COLUMNS) chosen.add(c);
+  const gapAt = (c: number): number => Math.min(...[...chosen].map((other) => Math.abs(other - c)));
+  while (chosen.size < MAX_COLUMNS) chosen.add(all.reduce((a, b) => (gapAt(b) > gapAt(a) ? b : a)));
+  return [...chosen].sort((a, b) => a - b);
+}
+
+/** The headline says what has to be reached, so a cost needs only its noun. */
+function criterionHeading(criterion: Criterion): string {
+  const { form, quantity } = criterion;
+  if (form === 'total') return criterionText(criterion);
+  if (form !== 'target' && form !== 'arrival') return quantity.label;
+  return quantity.unit === 's' ? 'time' : quantity.label === 'step' ? 'steps' : quantity.label;
+}
+
+function criterionCells(
+  column: readonly Entry[],
+  { value, summary }: Scoreboard,
+  markOf: (entry: Entry) => AnswerCell['mark'],
+  hasIntervals: boolean,
+): readonly AnswerCell[] {
+  const estimates = column.map((entry) => {
+    const { row: r, column: c, mean } = entry;
+    return {
+      mean: mean ?? summary.lowerBounds?.[r][c] ?? null,
+      interval: hasIntervals ? summary.intervals?.[r][c] : undefined,
+      bound: mean === null ? ('exceeded' as const) : summary.bounds?.[r][c],
+      isLeader: markOf(entry) === 'best',
+    };
+  });
+  return numberTexts(estimates, value).map((number, i): AnswerCell => {
+    const { row: r, column: c, mean, point } = column[i];
+    if (number && mean !== null) return { ...number, mark: markOf(column[i]), point };
+    const outcome = summary.outcomes?.[r][c];
+    const shown = number ? { ...number, unit: `${number.unit}${countOfArrivals(outcome)}`.trim() } : undefined;
+    return { ...(shown ?? { text: outcome ?? '…', unit: '' }), isMissing: true, point };
+  });
+}
+
+function companionCells(
+  column: readonly Entry[],
+  quantity: Quantity,
+  means: HeatmapModel['cells'],
+  bounds: readonly (readonly (Bound | null)[])[] | undefined,
+): readonly AnswerCell[] {
+  const estimates = column.map(({ row: r, column: c }) => ({ mean: means[r][c], bound: bounds?.[r][c] }));
+  return numberTexts(estimates, quantity).map((number, i) => ({
+    ...(number ?? { text: '', unit: '' }),
+    point: column[i].point,
+  }));
+}

@@ -1,0 +1,40 @@
+/** The line under the table of the answer: what its numbers rest on, and what qualifies its verdict. */
+
+import type { ExperimentReport } from '../../api/report.ts';
+import { isSummary } from '../../charts/tables/summary-table.ts';
+import { verdictOf } from '../notes/headline.ts';
+import type { AnswerTable } from './answer-table.ts';
+
+/** Phrases in lower case, such as `3 seeds, 95 % intervals`. Claims are not among them. */
+export function evidenceOf(report: ExperimentReport, table: AnswerTable): readonly string[] {
+  const { comparison, scoreboard, searches = [], fixedRates, answer } = report;
+  if (!comparison || !scoreboard || !isSummary(scoreboard)) return [];
+  const [{ caveat, conditions }] = comparison.criteria;
+  const { nSeeds = 1, minSeeds } = scoreboard.summary;
+  const cells = table.rows.flatMap((row) => row.cells);
+  const ranked = conditions.flatMap(({ ranking }) => ranking);
+  const isFresh = searches.some(({ best }) => best[0]?.fresh);
+  const seeds = `${minSeeds === undefined ? '' : `${minSeeds} to `}${nSeeds} ${isFresh ? 'fresh ' : ''}seeds`;
+  const intervals = cells.some(({ interval }) => interval) ? ', 95 % intervals' : '';
+  const tunedWith = isFresh ? (caveat === 'tuned-on-one-seed' ? ' on one other seed' : ' on other seeds') : '';
+  const verdict = verdictOf(answer).at(0);
+  return [
+    nSeeds > 1 && `${seeds}${intervals}`,
+    caveat === 'one-seed' && 'one seed',
+    caveat === 'statistic' && 'not tested for significance',
+    ranked.some(({ tuned }) => tuned) && `tuned${tunedWith || (nSeeds > 1 ? ' on the same seeds' : '')}`,
+    fixedRates && 'learning rates as written',
+    cells.some(({ mark }) => mark === 'noisy') && '? too noisy to rank',
+    verdict?.statements?.some(({ kind }) => kind === 'fewSeeds') && 'too few seeds to confirm a large difference',
+    ranked.some(({ lead }) => lead?.isWithinResolution) && 'leads within the resolution of `every`',
+    comparison.trend?.isBestAtEnd && 'best at the end of the range',
+  ].filter((phrase) => typeof phrase === 'string');
+}
+
+/** Joins phrases, and begins with a capital. */
+export const evidenceLine = (phrases: readonly (string | undefined)[]): string =>
+  phrases
+    .filter(Boolean)
+    .join(' · ')
+    .replaceAll('`', '')
+    .replace(/^[a-z]/, (first) => first.toUpperCase());

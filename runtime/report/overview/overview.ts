@@ -1,0 +1,94 @@
+/** What the panel and the terminal show first: a headline, warnings, the table and its evidence. */
+
+import type { ChartModel, ExperimentReport } from '../../api/report.ts';
+import { sentencesOf } from '../../base/notes/answer.ts';
+import { DATA_CODE } from '../../base/notes/data-note.ts';
+import { notesOf } from '../../base/notes/note.ts';
+import { withCommas } from '../../base/units/format.ts';
+import { isSummary } from '../../charts/tables/summary-table.ts';
+import { asSentence, headlineOf, verdictOf } from '../notes/headline.ts';
+import { type AnswerTable, answerTable, type TableOptions } from './answer-table.ts';
+import { evidenceOf } from './evidence.ts';
+
+export interface Overview {
+  /** Above a table, the verdict without its values. Names are in backticks. */
+  readonly headline: string | undefined;
+  /** Whether the headline leaves the values to the table. */
+  readonly isShort: boolean;
+  /** Most important first: failed runs, then cautions. Failed claims, which precede them, are not included. */
+  readonly warnings: readonly string[];
+  /** Sentences that belong below the plot: further results, remarks on the data, and warnings that the table shows too. */
+  readonly details: readonly string[];
+  /** Descriptions, which can be folded. */
+  readonly notes: readonly string[];
+  readonly table?: AnswerTable;
+  readonly evidence: readonly string[];
+}
+
+export function overviewOf(report: ExperimentReport, options: TableOptions = {}): Overview {
+  const { answer: whole, warnings: all, notes } = headlineOf(report);
+  const verdict = verdictOf(report.answer);
+  const table = answerTable(report, options);
+  const sentences = [...sentencesOf(report.answer), ...notesOf(report)];
+  const textsOf = (isWanted: (code: string) => boolean): readonly string[] =>
+    sentences.filter(({ code }) => isWanted(code)).map(({ text }) => asSentence(text));
+  // The table shows divergences itself, and a remark on the data says what was read, which is no fault.
+  const calm = [
+    ...(table && !table.part ? textsOf((code) => code === 'training/diverged') : []),
+    ...textsOf((code) => code === DATA_CODE),
+  ];
+  const ofTraining = textsOf((code) => code.startsWith('training/'));
+  const cautions = all
+    .filter((text) => !calm.includes(text))
+    .sort((a, b) => Number(ofTraining.includes(b)) - Number(ofTraining.includes(a)));
+  const warnings = [...failedRuns(report), ...cautions];
+  const remarks = all.filter((text) => calm.includes(text));
+  const evidence = table ? evidenceOf(report, table) : [];
+  if (options.isRunning) {
+    // The table and the warnings change with each result, and must not move the plot.
+    const details = [...(whole && !table ? [whole] : []), ...warnings, ...remarks];
+    return { headline: progressOf(report), isShort: true, warnings: [], details, notes, table, evidence };
+  }
+  const [first, ...further] = verdict;
+  // The sentence about a plan has its cost and its memory, which the table lacks.
+  const isOfPlans = verdict.some(({ code }) => code.startsWith('plan/'));
+  const isShort = table !== undefined && first?.data?.headline !== undefined && !isOfPlans;
+  const short = verdict.flatMap(({ data }) => data?.headline ?? []).join(' ');
+  return {
+    headline: isShort ? `${report.answer?.isPartial ? 'So far: ' : ''}${short}` : whole,
+    isShort,
+    warnings,
+    details: [...(isShort ? further.map(({ text }) => text) : []), ...remarks],
+    notes,
+    table,
+    evidence,
+  };
+}
+
+/** Whether a chart is the default table of tuned methods, and the table of the answer has all its cells. */
+export const repeatsTable = (
+  chart: ChartModel,
+  { scoreboard }: ExperimentReport,
+  table: AnswerTable | undefined,
+): boolean =>
+  table !== undefined &&
+  !table.part &&
+  isSummary(chart) &&
+  chart.isDefault === true &&
+  chart.title === scoreboard?.title;
+
+/** A search does not know the number of its runs in advance. */
+function progressOf({ progress: { done, total }, searches }: ExperimentReport): string {
+  if (total === 1 && !searches) return 'Running.';
+  const count = searches || total === 0 ? withCommas(done) : `${withCommas(done)} of ${withCommas(total)}`;
+  return `Running: ${count} ${count === '1' ? 'run has' : 'runs have'} finished.`;
+}
+
+/** If all runs have failed, that is the answer. */
+function failedRuns({ failures, progress: { total } }: ExperimentReport): readonly string[] {
+  if (failures.length === 0 || failures.length >= total) return [];
+  const which = failures.length > 1 ? ', the first' : '';
+  return [
+    asSentence(`${withCommas(failures.length)} of ${withCommas(total)} runs failed${which}: ${failures[0].message}`),
+  ];
+}
