@@ -56,7 +56,8 @@ export async function offerChanges(question: ChangeQuestion, services: OfferServ
   const experiment = experiments.find(({ name }) => name === question.experiment);
   return Promise.all(
     results.map((proposal, index) => {
-      if (question.changes[index].removesTask) return refusal('This explains the result, but changes the task.');
+      if (question.changes[index].removesTask)
+        return refusal('This explains the result, but changes the task or switches off the method.');
       if (!experiment) return refusal('The experiment has an error, or is no longer in the file.');
       if (experiment.search) return refusal('A search chooses its own points.');
       if (!proposal?.point.isSame) return refusal('The file no longer has this training. Run and explain it again.');

@@ -221,7 +221,7 @@ describe('the answer of compared runs', () => {
       );
       assert.match(sweep.answer?.text ?? '', /^`sgd` reaches .* first: .*`momentum` ends with/);
       // Only the sweep can be tuned.
-      const expected = sweep.answer?.text.replace(', at these rates', '');
+      const expected = sweep.answer?.text.replace(', at these learning rates', '');
       assert.equal(joinReports(comparedRuns(stored)).answer?.text.replace(/`(\w+)[^`]*`/g, '`$1`'), expected);
     }),
   );

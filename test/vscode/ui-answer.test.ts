@@ -36,25 +36,25 @@ describe('the answer in the panel', () => {
 
   it('has its reason, and explains the winner against its rival in the colours of the legend', async () => {
     assert.match(
-      await textOf(part(':is(.reason, .reason-below) p')),
+      await textOf(part('.reason')),
       /^A step takes 110 ms with period = 8 and 410 ms with period = 2; most of/,
     );
-    await part('.reason button').click();
+    await part('.next-steps .explain').click();
     await part('.explanation-text').nth(1).waitFor();
     assert.ok((await topOf(part('.explanation-text'))) < SIZE.height - 150);
     await host.panel.getByRole('button', { name: /Show all \d+ charts/ }).click();
     assert.deepEqual(await part('.curve-key .level').allInnerTexts(), ['period = 8', 'period = 2']);
-    const legend = await coloursOf(part('.charts .legend').first());
+    const legend = await coloursOf(part('.answer-table'));
     assert.deepEqual(await coloursOf(part('.curve-key')), [legend[2], legend[1]]);
   });
 
-  it('is in view after a rerun, below a failed claim in the words of its comment', async () => {
+  it('is in view after a rerun, above a failed claim in the words of its comment', async () => {
     await part('.curve-key').scrollIntoViewIfNeeded();
     await host.run(study('expect loss > 0\n// It is <b>fast</b>.\nexpect wallClock < 1 ms'));
     assert.equal(await host.panel.evaluate(() => scrollY), 0);
     assert.ok(await part('.point').isHidden());
     assert.equal(await textOf(part('.statement')), '✗ Failed claim: It is <b>fast</b>.');
-    assert.ok((await topOf(part('.statement'))) < (await topOf(part('.lead'))));
+    assert.ok((await topOf(part('.statement'))) > (await topOf(part('.lead'))));
   });
 
   it('opens a point below the clicked chart, which stays in view', async () => {
@@ -78,16 +78,17 @@ describe('the answer in the panel', () => {
     assert.equal((await plot.boundingBox())!.height, before.height);
   });
 
-  it('has a scoreboard below the first chart, whose cells open their runs', async () => {
-    assert.equal(await part('.scoreboard').count(), 0);
+  it('has a table above the first chart, whose cells open their runs', async () => {
     await host.run(`experiment sizes {
       allreduce size on switched(8, bandwidth: 10 Gbps, latency: 5 us) using alg
       vary alg = [ring, recursiveDoubling]
-      vary size = 1 KiB .. 64 MiB by *16
+      vary size = 1 KiB .. 64 MiB by *4
     }`);
-    const winners = part('.chart ~ .scoreboard strong');
+    const winners = part('.answer-table strong');
     assert.equal(await winners.count(), 5);
-    await winners.last().click();
-    assert.equal(await textOf(part('.scoreboard + .point h2')), 'ring, size = 64 MiB');
+    await part('.more').press('Enter');
+    assert.equal(await winners.count(), 9);
+    await part('.answer-table tbody tr').first().locator('.open-run').last().press('Enter');
+    assert.equal(await textOf(part('.is-leading + .point h2')), 'ring, size = 64 MiB');
   });
 });

@@ -197,15 +197,13 @@ for (const [where, start] of [['page', openPlainPanel], ...HOSTS] as const) {
       const grid = charts().first();
       await checkViews(host, 'the run', grid);
       assert.deepEqual(await grid.locator('.facet h3').allTextContents(), ['c = 1', 'c = 2']);
-      assert.equal(await host.panel.locator('.summary-cells strong').count(), 2);
+      assert.equal(await host.panel.locator('.answer-table strong').count(), 2);
       await grid.locator('.scale-offer').click();
       await grid.locator('.scale-offer').waitFor({ state: 'hidden' });
       assert.deepEqual(await grid.locator('.legend-item').allTextContents(), ['sgd (lr = 0.3)', 'momentum (lr = 0.3)']);
       await grid.locator('.legend-item').first().click();
       await checkViews(host, 'hiding a method', grid);
       await shoot('tuned');
-      const latex = await host.save(charts().nth(1).locator('.tool[title^="Save"]'), 'LaTeX source');
-      assert.match(latex, /\\begin\{tabular\}.*momentum/s);
       await grid.getByRole('button', { name: 'Write into the file' }).click();
       await host.hasLine(/yScale:\slog/);
     });
@@ -281,7 +279,7 @@ for (const [where, start] of [['page', openPlainPanel], ...HOSTS] as const) {
           earlier,
           before.map(([name, ...cells]) => [`earlier run: ${name}`, ...cells]),
         );
-        await charts().first().locator('.legend-item').first().click();
+        await host.panel.locator('.legend-item[data-name=ring]').first().click();
         const legendOf = async (format: string) =>
           (await host.save(charts().first().locator('.tool[title^="Save"]'), format, 'One column')).match(
             />(ring|halvingDoubling|earlier run)<\/text>/g,

@@ -22,11 +22,13 @@ describe('the curves of a sweep', () => {
 
   it('has the other metrics below the first chart, which follow its legend', async () => {
     const small = host.panel.locator('.charts > .chart + .other-curves');
-    assert.deepEqual(await first().locator('.legend-item').allTextContents(), [
-      'sgd, uncompressed',
-      'localSgd',
-      'topK',
-    ]);
+    assert.deepEqual(
+      await host.panel
+        .locator('.answer-table tbody th')
+        .allTextContents()
+        .then((names) => names.sort()),
+      ['localSgd', 'sgd, uncompressed', 'topK'],
+    );
     assert.ok((await small.locator('.axis-title.above').allTextContents()).includes('testAccuracy'));
     await host.shoot('other-curves');
     const picture = () =>
@@ -35,9 +37,10 @@ describe('the curves of a sweep', () => {
         .first()
         .evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
     const whole = await picture();
-    await first().locator('.legend-item').first().click();
+    const key = host.panel.locator('.answer-table .legend-item').first();
+    await key.click();
     await until('the small chart hides the series', async () => (await picture()) !== whole);
-    await first().locator('.legend-item').first().click();
+    await key.click();
   });
 
   it('switches to final values, and writes that into the file', async () => {

@@ -43,7 +43,7 @@ describe('the results in a window of 1100 x 720', () => {
     const { page, workbench } = scenario;
     await workbench.openFile('lucky.syncline');
     await page.locator('.codelens-decoration a', { hasText: /Run/ }).first().click();
-    const offer = panel.getByRole('button', { name: 'run 5 seeds' });
+    const offer = panel.getByRole('button', { name: 'Run 5 seeds' });
     await offer.waitFor();
     assert.match(await panel.locator('.claim .detail').innerText(), /one random seed/);
     await workbench.shoot('one-seed');

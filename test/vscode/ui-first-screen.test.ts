@@ -1,6 +1,8 @@
 /** What stands around the first chart in a panel beside the editor, in a window of 1366 x 768. */
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
+import { createReport } from '../../runtime/report/create-report.ts';
+import { runOf } from '../runtime/report/report-of.ts';
 import { openPlainPanel, type PlainPanel } from './harness/plain-panel.ts';
 import { readPlots } from './harness/read-panel.ts';
 
@@ -24,7 +26,7 @@ describe('the first screen', () => {
     host = await openPlainPanel(SIZE);
   });
 
-  it('has the whole plot below 70 words and one caution, in a rerun with two axes and both cautions', async () => {
+  it('has headline, one caution, table, evidence, plot, next steps and reason in this order, all in sight', async () => {
     await host.run(overfitted(0.05));
     await host.run(overfitted(0.2));
     await host.shoot('first-screen');
@@ -32,15 +34,45 @@ describe('the first screen', () => {
     assert.match(cautions, /overfits/);
     assert.match(cautions, /always predicting/);
     assert.equal(await part('header .warnings li').count(), 1);
-    const texts = [
-      ...(await part('header > :visible:not(.warnings, .visually-hidden)').allInnerTexts()),
-      ...(await part('.chart').first().locator('h2, .axis-title.above').allInnerTexts()),
-    ];
-    assert.ok(texts.join(' ').match(/\S*\w\S*/g)!.length <= 70, String(texts));
-    const plot = await boxOf('.plot');
-    const change = await boxOf('p:text-matches("loss falls from .* testLoss rises from")');
-    assert.ok(Math.max(plot.y + plot.height, change.y + change.height) <= SIZE.height);
-    assert.ok(change.y < plot.y || change.y >= plot.y + plot.height, 'the sentence covers the plot');
+    assert.match(await part('.reason').innerText(), /loss falls from .* testLoss rises from/);
+    let bottom = 0;
+    for (const selector of ['.lead', '.warnings', '.answer-table', '.status', '.plot', '.next-steps', '.reason']) {
+      const { y, height } = await boxOf(selector);
+      assert.ok(y >= bottom, `${selector} overlaps the part above`);
+      bottom = y + height;
+    }
+    assert.ok(bottom <= SIZE.height, `the reason ends at ${bottom}`);
+  });
+
+  it('keeps the plot in its place from the first result to the last', async () => {
+    const lines = ['train softmaxRegression(iris, batch: b) with m for 40 steps', 'vary m = [sgd(0.01), adam(9)]'];
+    const view = await host.viewOf(
+      `experiment e {\n${lines.join('\n')}\nvary b = [8, 16]\nrepeat 2\nexpect loss < 0 }`,
+    );
+    const { experiment, records } = await runOf(...lines, 'vary b = [8, 16]', 'repeat 2', 'expect loss < 0');
+    const tops = new Set<number>();
+    for (let n = 2; n < records.length; n++) {
+      await host.show({ ...view, state: 'running', report: createReport(experiment, records.slice(0, n)) });
+      tops.add((await boxOf('.plot')).y);
+    }
+    assert.equal(tops.size, 1, String([...tops]));
+  });
+
+  it('opens a point by its row, and hides a series by its key, with the keyboard', async () => {
+    await host.run(
+      'experiment e { train softmaxRegression(iris) with m for 20 steps\nvary m = [sgd(0.01), adam(0.1)] }',
+    );
+    assert.ok(await part('.is-leading .legend').isHidden());
+    const before = await part('.plot > canvas').evaluateAll(readPlots);
+    await part('.answer-table').focus();
+    await host.panel.keyboard.press('Tab');
+    await host.panel.keyboard.press('Space');
+    assert.equal(await part('.answer-table [aria-pressed=false]').getAttribute('aria-label'), 'Series of adam');
+    assert.ok((await part('.plot > canvas').evaluateAll(readPlots))[0].nColoured < before[0].nColoured);
+    assert.ok(await part('.point').isHidden());
+    await host.panel.keyboard.press('Tab');
+    await host.panel.keyboard.press('Enter');
+    await part('.point h2').first().filter({ hasText: 'adam' }).waitFor();
   });
 
   for (const [name, textOf] of Object.entries({ single, overfitted })) {
@@ -68,7 +100,7 @@ describe('the first screen', () => {
       await part('.chart').first().locator(':is(h2:not(.visually-hidden), .legend, .smoothing):visible').count(),
       0,
     );
-    await part('.reason button').click();
+    await part('.next-steps .explain').click();
     await part('.explanation-text').waitFor();
     await host.shoot('explain-one-chart');
     assert.equal(await part('.point .chart').count(), 1);
@@ -76,7 +108,7 @@ describe('the first screen', () => {
     assert.ok((await part('.point .chart').count()) > 1);
   });
 
-  it('shows the table of tuned methods once, below the first chart', async () => {
+  it('shows the table of tuned methods once', async () => {
     await host.run(`experiment tuned {
       train softmaxRegression(iris, batch: b) with m for 20 steps
       vary m = [sgd(lr), adam(lr)]
@@ -84,8 +116,8 @@ describe('the first screen', () => {
       vary lr = 0.01 .. 100 in 5 log
     }`);
     await host.shoot('tuned-two-axes');
-    assert.equal(await part('.summary-cells').count(), 1);
-    assert.equal(await part('.chart').nth(1).locator('.summary-cells').count(), 1);
+    assert.equal(await part('.answer-table tbody tr').count(), 2);
+    assert.equal(await part('.summary-cells').count(), 0);
   });
 
   it('opens, saves and explains the run that a chart with a selection shows', async () => {
@@ -102,7 +134,7 @@ describe('the first screen', () => {
     await host.panel.getByText('Click to open this run').waitFor();
     await canvas.click({ position: mark });
     await host.panel.getByRole('button', { name: 'Save model' }).click();
-    await part('.reason button').click();
+    await part('.next-steps .explain').click();
     await part('.explanation-text').nth(1).waitFor();
     const asked = host.messages.flatMap((one) =>
       one.type === 'details' || one.type === 'saveModel' ? `${one.type} ${one.axes.rate}` : [],

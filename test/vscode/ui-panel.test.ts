@@ -35,7 +35,7 @@ const TEXTS_OF_TEMPLATES: Readonly<Record<string, Readonly<Record<string, RegExp
   'plan-training': { '.lead': /^Fits: /, '.chart h2': /Pipeline of 4 ranks: a bubble of/, '.legend-item': /idle/ },
   'search-settings': { '.lead': /^Best: loss = .* at rate = /, '.chart h2': /loss over rate/ },
   'own-method': {
-    '.lead': /reaches a loss of 0.7 in the fewest steps, after \d+ steps/,
+    '.lead': /reaches a loss of 0.7 in the fewest steps\.$/,
     '.legend-item': /target 0\.7/,
   },
 };
@@ -132,7 +132,6 @@ describe('the results panel', () => {
   it('keeps the tools of a heatmap off the title of its colour bar', async () => {
     const { panel, run } = await openPlainPanel(IN_SMALL_WINDOW);
     await run(HEATMAP);
-    await panel.locator('.sentence', { hasText: /^4 points/ }).waitFor();
     const chart = panel.locator('.chart').first();
     const tools = (await chart.locator('.tools').boundingBox())!;
     const title = (await chart.locator('.colour').boundingBox())!;
@@ -158,7 +157,7 @@ describe('the results in a small panel', () => {
       const overflow = await plot.evaluate((node) => node.getBoundingClientRect().bottom + scrollY - innerHeight);
       await host.shoot(`figure-first-${path.parse(file).name}`);
       assert.ok(overflow <= 0, `the plot ends ${overflow} px below the window`);
-      assert.ok((await panel.locator('.status').boundingBox())!.height < 30, 'the status has one line');
+      assert.ok((await panel.locator('.status').boundingBox())!.height < 45, 'the evidence has at most two lines');
       for (const [selector, hasText] of Object.entries(TEXTS_OF_TEMPLATES[path.parse(file).name] ?? {}))
         await panel.locator(selector, { hasText }).first().waitFor();
     });

@@ -103,10 +103,7 @@ experiment both {
 }`,
     );
     await own.locator('.lenses button', { hasText: 'Run (2 points)' }).click();
-    await own
-      .frameLocator('iframe[title=Results]')
-      .locator('.sentence', { hasText: '2 points, 1 of 1 claim' })
-      .waitFor();
+    await own.frameLocator('iframe[title=Results]').locator('.sentence', { hasText: '1 of 1 claim' }).waitFor();
     await own.context().close();
   });
 

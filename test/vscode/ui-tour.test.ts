@@ -76,7 +76,7 @@ describe('tasks of new users', () => {
     await person.press('F5');
     await done();
     await panel.getByText('halvingDoubling is fastest up to').waitFor();
-    assert.equal(await panel.locator('.chart').first().locator('.legend-item').count(), 3);
+    assert.equal(await panel.locator('.answer-table .legend-item').count(), 3);
     assert.ok(person.nKeys() <= KEYS_TO_A_CHART, `${person.nKeys()} keys`);
   });
 
@@ -96,7 +96,7 @@ describe('tasks of new users', () => {
     await person.type('9');
     await page.locator('.statusbar-item', { hasText: 'compare: 0/1 claims hold' }).waitFor();
     await page.locator('.glyph-margin-widgets .codicon-testing-failed-icon').first().waitFor();
-    await panel.locator('header .failed-claim', { hasText: /measured .* GB\/s · at size = / }).waitFor();
+    await panel.locator('header .failed-claim', { hasText: /measured .* GB\/s/ }).waitFor();
   });
 
   it('compares two runs', async () => {
@@ -169,7 +169,7 @@ describe('tasks of new users', () => {
     await lens(/Run \(/).waitFor();
     await person.press('F5');
     await done();
-    await panel.getByText(/The time to reach a loss of .* period\s=\s16 is best/).waitFor();
+    await answer(/^period\s=\s16 reaches a loss of .* first/).waitFor();
   });
 
   it('mends a mistake by a quick fix, and steps a number', async () => {

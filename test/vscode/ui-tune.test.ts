@@ -53,7 +53,8 @@ describe('Tune each method', () => {
       assert.equal(await lines.filter({ hasText: /vary|search/ }).count(), 1);
 
       await run(ORDINARY);
-      await panel.locator('.lead', { hasText: /^momentum ends .*at these rates/ }).waitFor();
+      await panel.locator('.lead', { hasText: /^momentum ends / }).waitFor();
+      await panel.locator('.sentence', { hasText: /learning rates as written/i }).waitFor();
       await until('the tooltip has the cost', async () =>
         /39 runs.*(~\d|seconds)/.test(String(await button.getAttribute('title'))),
       );
@@ -61,15 +62,12 @@ describe('Tune each method', () => {
       await shoot('offer');
       await button.click();
       await hasTab('ordinaryTuned');
-      await panel.locator('header:has([data-state=done]) .lead', { hasText: /^After tuning, .*adam/ }).waitFor();
-      const chart = panel.locator('.chart').first();
+      await panel.locator('header:has([data-state=done]) .answer-table', { hasText: /adam \(lr = / }).waitFor();
+      await panel.locator('.sentence', { hasText: /tuned/i }).waitFor();
       await shoot('ranking');
-      assert.equal(await chart.locator('.axis-title.below').textContent(), 'lr');
-      assert.ok(
-        await chart
-          .locator('.legend')
-          .evaluate((node) => scrollY === 0 && node.getBoundingClientRect().bottom <= innerHeight),
-      );
+      const plot = panel.locator('.is-leading .plot');
+      assert.ok(await plot.evaluate((node) => scrollY === 0 && node.getBoundingClientRect().bottom <= innerHeight));
+      assert.ok((await panel.locator('.answer-table .legend-item:visible').count()) > 1);
       assert.deepEqual(await problems(), []);
       if (where === 'panel') await createWorkbench(page).command('File: Save All');
     });

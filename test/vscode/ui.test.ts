@@ -120,7 +120,7 @@ describe('user interface', () => {
   });
 
   it('the table has a row for every point, with units', async () => {
-    const nPoints = Number.parseInt((await panel.locator('.sentence').textContent()) ?? '', 10);
+    const nPoints = Number(/\d+/.exec(String(await panel.locator('header [role=status]').textContent())));
     assert.ok(nPoints >= 40, `${nPoints} points`);
     assert.equal(await panel.locator('.figures tbody tr').count(), nPoints);
     const cells = await panel.locator('.figures tbody tr').first().locator('th, td').allTextContents();
@@ -192,7 +192,7 @@ describe('user interface', () => {
     await workbench.setTheme('Dark Modern');
     await panel.locator('body.vscode-dark').waitFor();
     const nRows = await panel.locator('.figures tbody tr').count();
-    const line = panel.locator('.legend-item').first();
+    const line = panel.locator('.legend-item:visible').first();
     await line.click();
     // Opened while the panel's group has the focus, another file takes the panel's place.
     await workbench.focusTab('results');

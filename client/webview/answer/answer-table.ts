@@ -42,6 +42,7 @@ export function createAnswerTable(onOpenPoint: (point: PointValues) => void): An
       ),
     };
     own.button.hidden = true;
+    own.button.setAttribute('aria-label', `Series of ${label}`);
     return own;
   }
 
@@ -91,8 +92,8 @@ export function createAnswerTable(onOpenPoint: (point: PointValues) => void): An
       const next = JSON.stringify(table) ?? '';
       if (next === drawn) return;
       drawn = next;
-      const buttons = (): readonly HTMLElement[] => [...root.querySelectorAll('button')];
-      const focused = buttons().findIndex((button) => button === document.activeElement);
+      const buttons = (): readonly Element[] => [...root.querySelectorAll('button')];
+      const focused = buttons().indexOf(document.activeElement!);
       rowKeys = table?.rows.map(keyButton) ?? [];
       columnKeys = table?.columns.map(keyButton) ?? [];
       if (!table) return root.replaceChildren();
@@ -102,7 +103,7 @@ export function createAnswerTable(onOpenPoint: (point: PointValues) => void): An
       const isNarrow = table.quantities.length * table.columns.length === 1;
       root.replaceChildren(element('table', { class: isNarrow && 'is-narrow' }, head, element('tbody', {}, ...rows)));
       // The keys are visible after the chart has been drawn.
-      if (focused >= 0) queueMicrotask(() => buttons()[focused]?.focus({ preventScroll: true }));
+      if (focused >= 0) queueMicrotask(() => root.querySelectorAll('button')[focused]?.focus({ preventScroll: true }));
     },
     showKeys(keys, hidden, options) {
       legend = options;
@@ -114,9 +115,12 @@ export function createAnswerTable(onOpenPoint: (point: PointValues) => void): An
           own.button.hidden = !key;
           if (!key) continue;
           const isShown = key.names.some((name) => !hidden.has(name));
-          const entry = { name: own.label, series: key.colour, sample: key.sample };
+          const entry = {
+            name: key.names.length === 1 ? key.names[0] : own.label,
+            series: key.colour,
+            sample: key.sample,
+          };
           showLegendButton(own.button, entry, { theme, isShown, hasOthers: true });
-          own.button.append(element('span', { class: 'visually-hidden' }, `Series ${own.label}`));
         }
       };
       showSide(rowKeys, keys?.rows);

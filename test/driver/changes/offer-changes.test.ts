@@ -215,6 +215,19 @@ describe('the offer for a change of', () => {
   for (const [name, label, marked, note = /^$/] of CASES)
     it(name, async () => assertOffer(await questionOf(plain(marked), label.split(' & ')), marked, note));
 
+  for (const [training, label] of [
+    [`localSgd(0.1, period: 3) ${TWO}`, '`period: 1`'],
+    [`dadam3(0.1) ${TWO}`, '`secondMoment: none`'],
+  ]) {
+    it(`${label} switches off the method, and is no advice`, async () => {
+      const { planned } = await services.analyze(fileOf(training), uri);
+      const [experiment] = planned!.plan.experiments;
+      const { changes } = planReruns(builtinCatalog, experiment, expand(experiment)[0].spec as TrainSpec, {});
+      assert.equal(changes.find((change) => change.label === label)?.removesTask, true);
+      assert.equal(changes.find((change) => change.label === '`lr: 0.25`')?.removesTask, undefined);
+    });
+  }
+
   it('an imported value leads into its file', async () => {
     const [found] = await locateChanges(await questionOf(fileOf('careful', '', IMPORT), ['lr: 0.05']), services);
     assert.deepEqual([found?.file, found?.place.startCharacter], ['lib.syncline', LIBRARY.indexOf('0.02')]);

@@ -91,13 +91,13 @@ describe('Tune each method', () => {
     assert.equal((await tune(edited.replace('10 steps', '20 steps'))).experiment, 'eTuned2');
   });
 
-  it('still tries every rate after "run 5 seeds"', async () => {
+  it('still tries every rate after "Run 5 seeds"', async () => {
     assert.match(writeTo((await tune(study(PLAIN, PAIR))).edited, 'eTuned', { repeat: 5 }), /within 65 runs/);
   });
 
   it('qualifies the answer until the methods are tuned, and then leads with the chart over the rate', async () => {
     for (const text of [study(PLAIN, PAIR), EDITS['timed fixed steps'][0], EDITS['a race in bytes'][0]]) {
-      assert.match((await lastReport(text)).answer!.sentences![0].text, /at these rates/);
+      assert.match((await lastReport(text)).answer!.sentences![0].text, /at these learning rates/);
       const { answer, fixedRates, charts } = await lastReport((await tune(text)).edited);
       assert.match(answer!.text, /^After tuning/);
       assert.equal(fixedRates, undefined);

@@ -103,7 +103,7 @@ describe('the answer of a training', () => {
           const { rows, answer: { text } = { text: '' } } = createReport(experiment, changed);
           const best = rows.filter((row) => row[metric] === Math.min(...own));
           const names = best.map(({ rate }) => `\`rate = ${rate}\``);
-          const winner = /(`[^`]+`) (?:ends with the lowest|reaches .* first,|is best)|optimum at (`[^`]+`)/.exec(text);
+          const winner = /(`[^`]+`) (?:ends with the lowest|reaches .* first:|is best)|optimum at (`[^`]+`)/.exec(text);
           assert.equal(winner?.[1] ?? winner?.[2], best.length === 1 ? names[0] : undefined, text);
           const ties = [names.join(' and '), names.join(', and stays there up to '), `up to ${names[1]}, then rises`];
           assert.ok(best.length !== 2 || ties.some((tie) => text.includes(tie)), text);
@@ -118,7 +118,7 @@ describe('the answer of a training', () => {
     const [, slow, fast] = report.rows.map(({ wallClock }) => wallClock as number);
     assert.match(
       report.answer?.text ?? '',
-      new RegExp(`^2 of 3 runs .*: \`rate = 0.9\` reaches it first, after ${fast} s; \`rate = 0.2\` after ${slow} s`),
+      new RegExp(`^2 of 3 runs .*; \`rate = 0.9\` reaches it first: ${fast} s for .* ${slow} s for \`rate = 0.2\``),
     );
     const ends = chartsOf(report)[0].series.map(({ points }) => points.at(-1)?.x);
     assert.deepEqual(ends, [5000, slow, fast, 1.5 * slow]);

@@ -198,8 +198,8 @@ describe('the curve of several seeds', () => {
 
 describe('a sentence', () => {
   const SENTENCE =
-    /^`(.+?)` reaches a loss of (\S+)( first,| in the fewest \w+,| with the lowest \w+,)? (after|within) ([\d.,]+) (\w+).*?; `(.+?)` (after|within) ([\d.,]+) (\w+)/;
-  const ENDS = /^`(.+?)` (?:ends with the lowest loss, (\S+); `(.+?)` has|and `(.+?)` .* loss: (\S+) and) ([\d.e-]*\d)/;
+    /^(?:`.+?`|.+ the \w.*?) (?:reach|reaches) a loss of ([\d.e-]*\d)( first| in the fewest \w+| with the lowest \w+)?.*?: (at most )?([\d.,]+) (\w+) for `(.+?)` and (at most )?([\d.,]+) (\w+) for `(.+?)`/;
+  const ENDS = /loss: (\S+) for `(.+?)` and (\S+) for `(.+?)`/;
   const FACTORS: Readonly<Record<string, number>> = { ms: 1e-3, kB: 1000, KiB: 1024 };
 
   itLong('has only numbers that equal or bound the values in a trace of every step', async () => {
@@ -222,9 +222,9 @@ describe('a sentence', () => {
       const runs = summaries((await runOf(...study, 'measure trace')).records);
       const tracesOf = (name: string) => runs.filter(({ axes }) => name === `lr = ${axes.lr}`).map((run) => run.trace!);
       const where = `${text}\n${study.join('\n')}\n${trace}`;
-      const [, first, level, isFirst, ...rest] = SENTENCE.exec(text ?? '') ?? [];
-      if (first) {
-        const exact = [first, rest[3]].map((name) =>
+      const [, level, isFirst, ...rest] = SENTENCE.exec(text ?? '') ?? [];
+      if (level) {
+        const exact = [rest[3], rest[7]].map((name) =>
           mean(
             tracesOf(name).map(({ steps, values }) =>
               Number((values[x] ?? steps)[values.loss.findIndex((loss) => Number(loss) <= Number(level))]),
@@ -234,17 +234,17 @@ describe('a sentence', () => {
         for (const [k, [word, number, unit]] of [rest.slice(0, 3), rest.slice(4)].entries()) {
           const said = Number(number.replaceAll(',', '')) * (FACTORS[unit] ?? 1);
           assert.ok(
-            word === 'within' ? said >= exact[k] * (1 - 1e-6) : Math.abs(said - exact[k]) <= 0.0051 * exact[k],
+            word ? said >= exact[k] * (1 - 1e-6) : Math.abs(said - exact[k]) <= 0.0051 * exact[k],
             `${exact[k]}: ${where}`,
           );
-          seen.add(word);
+          seen.add(word ? 'within' : 'after');
         }
         assert.ok(!isFirst || exact[0] < exact[1], where);
       } else if (text) {
-        const [, best, value, next, tied, tiedValue, other] = ENDS.exec(text) ?? assert.fail(where);
+        const [, value, best, other, next] = ENDS.exec(text) ?? assert.fail(where);
         for (const [name, said] of [
-          [best, value ?? tiedValue],
-          [next ?? tied, other],
+          [best, value],
+          [next, other],
         ])
           assertNear(said, mean(tracesOf(name).map(({ values }) => Number(values.loss.at(-1)))), 0.0051);
         seen.add('ends');

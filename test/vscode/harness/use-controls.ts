@@ -56,7 +56,7 @@ export async function useChart(host: PanelHost, chart: Locator, valueColumn: str
   const check = (control: string) => checkViews(host, `${control} in "${title}"`, chart);
   await check('opening the table');
   await clickMark(host, chart, valueColumn);
-  await hideSeries(chart, check);
+  await hideSeries(host, chart, check);
   await zoom(host, chart, check);
   await chooseAxes(chart, check);
   const smoothing = chart.getByRole('slider', { name: 'Smoothing' });
@@ -87,8 +87,16 @@ async function clickMark(host: PanelHost, chart: Locator, valueColumn: string): 
   await closePoint(host);
 }
 
-async function hideSeries(chart: Locator, check: Check): Promise<void> {
-  const entries = chart.locator('.legend-item');
+/** The keys in the table of the answer if each has one series of this chart, and else its own legend. */
+async function legendOf({ panel }: PanelHost, chart: Locator): Promise<Locator> {
+  const keysIn = (part: string): Locator => panel.locator(`.answer-table ${part} .legend-item:visible`);
+  const isLeading = await chart.evaluate((node) => node.classList.contains('is-leading'));
+  const [nRows, nColumns] = [await keysIn('tbody').count(), await keysIn('thead').count()];
+  return isLeading && nRows > 0 !== nColumns > 0 ? keysIn('') : chart.locator('.legend-item');
+}
+
+async function hideSeries(host: PanelHost, chart: Locator, check: Check): Promise<void> {
+  const entries = await legendOf(host, chart);
   const all = await tableOf(chart);
   const names = await entries.evaluateAll((items) => items.map((item) => (item as HTMLElement).dataset.name));
   // Reference lines are grey, so another series has to stay.
