@@ -32,8 +32,17 @@ function limitsAt(node: AstNode, text: string, catalog: Catalog): NumberLimits {
   let value = node;
   while (ast.isList(value.$container)) value = value.$container;
   const match = ast.isArgument(value.$container) ? paramAt(value.$container, catalog) : undefined;
-  if (match) return limitsOf(match.param);
+  if (match) return finite(limitsOf(match.param));
   // Numbers of steps, seeds and runs are whole.
   const isCount = /^[\d_]+$/.test(text) && !ast.isExpression(node.$container) && !ast.isLetDeclaration(node.$container);
   return isCount ? { min: 1, isWhole: true } : {};
+}
+
+/** The limits reach the editor as JSON, in which an infinite number would become `null`. */
+function finite({ min, max, ...others }: NumberLimits): NumberLimits {
+  return {
+    ...others,
+    ...(min !== undefined && { min: Math.max(min, -Number.MAX_VALUE) }),
+    ...(Number.isFinite(max) && { max }),
+  };
 }

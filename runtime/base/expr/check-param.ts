@@ -77,9 +77,7 @@ export function limitsOf(param: Param): NumberLimits {
   const bounds = KIND_BOUNDS[param.kind];
   if (!bounds) return {};
   const { min, max, exclusiveMin } = narrowed(param, bounds);
-  // JSON has no infinite numbers.
-  const ends = { min: Math.max(min, -Number.MAX_VALUE), max: Math.min(max, Number.MAX_VALUE) };
-  return { ...ends, least: bounds.least, isAbove: exclusiveMin, isWhole: bounds.whole };
+  return { min, max, least: bounds.least, isAbove: exclusiveMin, isWhole: bounds.whole };
 }
 
 /** Checks only the category. The arguments of the kind are checked separately. */

@@ -12,7 +12,7 @@ const TABLE = ['size;"is ""$&"" ok";price', ...ROWS].join('\n');
 
 describe('an experiment for a table', () => {
   it('offers all columns, beginning with the likely labels', () => {
-    assert.deepEqual(labelColumns('a,class,b\n1,x,2\n2,y,3\n'), ['class', 'a', 'b']);
+    assert.deepEqual(labelColumns('a,label,b\n1,x,2\n2,y,3\n'), ['label', 'a', 'b']);
   });
 
   for (const [label, problem] of [

@@ -217,10 +217,10 @@ describe('the offer for a change of', () => {
 
   for (const [training, label] of [
     [`localSgd(0.1, period: 3) ${TWO}`, '`period: 1`'],
-    [`dadam3(0.1) ${TWO}`, '`secondMoment: none`'],
+    ['feedbackAlignment(0.1)', '`feedback: own`'],
   ]) {
     it(`${label} switches off the method, and is no advice`, async () => {
-      const { planned } = await services.analyze(fileOf(training), uri);
+      const { planned } = await services.analyze(fileOf(training).replace(/quadratic\(.*?\)/, 'twoLayerNetwork(iris)'), uri);
       const [experiment] = planned!.plan.experiments;
       const { changes } = planReruns(builtinCatalog, experiment, expand(experiment)[0].spec as TrainSpec, {});
       assert.equal(changes.find((change) => change.label === label)?.removesTask, true);

@@ -73,7 +73,7 @@ describe('the answer of a training', () => {
     const { answer } = await reportOf(descent('until loss <= 0.01 within 5 steps'), 'vary rate = [0.1, 0.5]');
     assert.equal(
       answer?.text,
-      '1 of 2 runs reached a loss of 0.01: `rate = 0.5` reaches it after 3 s; `rate = 0.1` did not reach it within the budget.',
+      '1 of 2 runs reached a loss of 0.01; `rate = 0.5` reaches it after 3 s; `rate = 0.1` did not reach it within the budget.',
     );
   });
 
