@@ -28,7 +28,8 @@ export function createWorkspace<const L extends Readonly<Record<string, number>>
     const { buffer: now } = memory();
     if (now === buffer) return arrays;
     const places: [string, number, number][] = [];
-    let end = memory === memoryOfKernels && memory().kernels ? WORKSPACES : RESERVED;
+    // The shared memory keeps the samples of a data set below its workspaces.
+    let end = memory().kernels && memory() === memoryOfKernels() ? WORKSPACES : RESERVED;
     for (const [name, length] of Object.entries(lengths)) {
       places.push([name, end, length]);
       end = Math.ceil((end + length * type.BYTES_PER_ELEMENT) / ALIGNMENT) * ALIGNMENT;

@@ -220,7 +220,10 @@ describe('the offer for a change of', () => {
     ['feedbackAlignment(0.1)', '`feedback: own`'],
   ]) {
     it(`${label} switches off the method, and is no advice`, async () => {
-      const { planned } = await services.analyze(fileOf(training).replace(/quadratic\(.*?\)/, 'twoLayerNetwork(iris)'), uri);
+      const { planned } = await services.analyze(
+        fileOf(training).replace(/quadratic\(.*?\)/, 'twoLayerNetwork(iris)'),
+        uri,
+      );
       const [experiment] = planned!.plan.experiments;
       const { changes } = planReruns(builtinCatalog, experiment, expand(experiment)[0].spec as TrainSpec, {});
       assert.equal(changes.find((change) => change.label === label)?.removesTask, true);
