@@ -1,6 +1,6 @@
 /** Reads the further columns of a table of cables. Speeds and latencies follow the number formats of all tables. */
 import { decimalMarks } from '../../../base/files/decimal-marks.ts';
-import { lengthOf } from '../../../base/files/parse-rows.ts';
+import { lengthOf, type TableRow } from '../../../base/files/parse-rows.ts';
 import { unknownUnit } from '../../../base/files/read-table.ts';
 import { marksIn, numberCellIn, numberIn } from '../../../base/files/table-numbers.ts';
 import type { PointRow } from '../../../base/files/table-points.ts';
@@ -12,7 +12,7 @@ import type { EdgeRows } from './edge-rows.ts';
 const FOR_PEOPLE = /^(id|type|label)$/;
 
 export interface EdgeAttributes {
-  /** Per row. Quantities are texts with a decimal point and a unit. */
+  /** Per row; rows with equal cells share one object. Quantities are texts with a decimal point and a unit. */
   readonly attributes: readonly Attributes[];
   readonly notes: readonly string[];
 }
@@ -29,7 +29,11 @@ export function edgeAttributes(table: EdgeRows): EdgeAttributes {
     return { name, isRead, unit: tableUnit(units[column] ?? '') ?? heading.unit };
   });
   const isNumeric = columns.map(({ name }) => QUANTITY_NAMES.includes(name));
-  const rows = table.rows.map((row): PointRow => {
+  // Most cables have the same few speeds, so each combination of cells is read once.
+  const keys = table.rows.map(({ cells }) => JSON.stringify(cells.filter((_, column) => columns[column]?.isRead)));
+  const distinct = new Map<string, TableRow>();
+  for (const [i, key] of keys.entries()) if (!distinct.has(key)) distinct.set(key, table.rows[i]);
+  const rows = [...distinct.values()].map((row): PointRow => {
     const figures = row.cells.map((cell, column) => (isNumeric[column] ? numberCellIn(cell) : undefined));
     // A number without any unit is no quantity.
     return { ...row, figures: figures.map((one, column) => (one?.unit || columns[column]?.unit ? one : undefined)) };
@@ -44,13 +48,15 @@ export function edgeAttributes(table: EdgeRows): EdgeAttributes {
     return `${amount * times} ${symbol}`;
   }
 
-  const attributes = rows.map((row) =>
+  const ofDistinct = rows.map((row) =>
     Object.fromEntries(
       columns.flatMap(({ name, isRead }, column) =>
         isRead && row.cells[column] ? [[name, valueIn(row, column)]] : [],
       ),
     ),
   );
+  const byKey = new Map([...distinct.keys()].map((key, i) => [key, ofDistinct[i]]));
+  const attributes = keys.map((key) => byKey.get(key)!);
   return { attributes, notes: [...notesOnLongRows(table), ...(delimiter === ',' ? [] : notesOnPoints(rows))] };
 }
 

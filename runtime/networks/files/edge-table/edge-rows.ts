@@ -24,7 +24,7 @@ interface EdgeHeader extends Pick<TableLayout, 'delimiter' | 'line' | 'head'> {
 export type EdgeRows = EdgeHeader & Pick<TableLayout, 'rows' | 'units'>;
 
 /** A failed formula, or a cell such as `#7`, which can be a name or begin a comment. */
-export const isNoName = (cell: string): boolean => isErrorCell(cell) || /^#\w+$/.test(cell);
+export const isNoName = (cell: string): boolean => cell.startsWith('#') && (isErrorCell(cell) || /^#\w+$/.test(cell));
 
 /** The first row that names both ends. `text` has normalized lines. */
 export function edgeHeader(text: string): EdgeHeader | undefined {

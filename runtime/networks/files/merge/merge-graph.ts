@@ -64,7 +64,8 @@ const hasAllSpeeds = ({ links }: Graph): boolean => links.every(({ bandwidth }) 
 /** The links between each two different vertices, with the numbers of `vertexOf`. */
 function bundlesOf(listed: readonly GraphLink[], vertexOf: (vertex: number) => number): readonly GraphLink[][] {
   const between = listed.filter(({ from, to }) => vertexOf(from) !== vertexOf(to));
-  return [...groupBy(between, ({ from, to }) => `${vertexOf(from)} ${vertexOf(to)}`).values()];
+  const nVertices = listed.reduce((most, { from, to }) => Math.max(most, from + 1, to + 1), 0);
+  return [...groupBy(between, ({ from, to }) => vertexOf(from) * nVertices + vertexOf(to)).values()];
 }
 
 const latencyOf = ({ latency = 0 }: GraphLink): number => latency;

@@ -19,11 +19,10 @@ export interface SimulatedGraph extends MergedGraph {
 
 export function simulatedGraph(read: Graph, values: MergeValues): SimulatedGraph {
   if (!read.unmerged) return { graph: read, canMerge: false };
-  const links = read.unmerged.links.map((link) => ({
-    ...link,
-    bandwidth: link.bandwidth ?? values.bandwidth,
-    latency: link.latency ?? values.latency,
-  }));
+  const links = read.unmerged.links.map((link) => {
+    const { bandwidth = values.bandwidth, latency = values.latency } = link;
+    return bandwidth === link.bandwidth && latency === (link.latency ?? 0) ? link : { ...link, bandwidth, latency };
+  });
   const listed = { ...read.unmerged, links };
   const { mergedVertices, ...merged } = mergeGraph(listed);
   const canMerge = merged.merging !== undefined;
