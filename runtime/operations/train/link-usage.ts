@@ -1,12 +1,14 @@
 /** Finds the busiest link of a finished training, and checks that its bytes fit into the time of the run. */
 
 import type { Network } from '../../api/network.ts';
+import type { Note } from '../../api/note.ts';
 import type { LinkUsage } from '../../api/traffic.ts';
 import type { BusiestLink } from '../../api/training.ts';
 import { withFallbackPaths } from '../../networks/jobs/fallback-paths.ts';
 import { notesOnUsedLinks } from '../../networks/jobs/job-notes.ts';
 import { equallyBusy } from '../../networks/routing/equally-busy.ts';
-import { vertexNames } from '../../networks/routing/fabric-of.ts';
+import { namesInJob } from '../../networks/routing/fabric-of.ts';
+import { notesOnSlowCables } from '../../networks/routing/slow-cables.ts';
 import { utilizationOf } from '../../networks/routing/utilization.ts';
 import type { NetworkHistory } from './network-history.ts';
 
@@ -59,13 +61,26 @@ export function notesOnLinks(history: NetworkHistory, usage: LinkUsage): readonl
   return notesOnUsedLinks(history.first.network, (link) => usage.busy[link] > 0);
 }
 
+/** Copies at a machine beside a rank count as their originals. */
+export function notesOnSlowLinks({ ids, first }: NetworkHistory, { busy, time }: LinkUsage): readonly Note[] {
+  function linkBusy(): Float64Array {
+    const longest = new Float64Array(first.network.from.length);
+    for (const [id, own] of busy.entries()) {
+      const resource = ids.resourceOf(id);
+      if (resource.kind === 'link' && own > longest[resource.link]) longest[resource.link] = own;
+    }
+    return longest;
+  }
+  return notesOnSlowCables(first.network, { linkBusy, time }, () => first.fabric);
+}
+
 export const noteOnOverload = ({ name }: BusiestLink): string =>
   `the times of this run are impossible: ${name} has carried more than its bandwidth allows`;
 
 function nameOf({ ids, first: { fabric } }: NetworkHistory, id: number): string {
-  const names = vertexNames(fabric.cables);
+  const names = namesInJob(fabric);
   const machine = (vertex: number, isBeside: boolean): string =>
-    `${isBeside ? 'the server beside ' : ''}${names(fabric.vertices?.[vertex] ?? vertex)}`;
+    `${isBeside ? 'the server beside ' : ''}${names(vertex)}`;
   const resource = ids.resourceOf(id);
   if (resource.kind === 'interfaces') {
     const { rank, direction, isBeside } = resource;
