@@ -10,6 +10,7 @@ import {
   slotOf,
 } from '../../../base/compiler/compile-expr.ts';
 import { createInterpreter, type Frame, MOST_STATEMENTS } from '../../../base/compiler/interpreter.ts';
+import { hasWorkLimit } from '../../../base/numbers/work-limit.ts';
 import type { KindOf } from '../../kind-of-value.ts';
 import type { MethodWatcher } from '../../watch/watch-method.ts';
 import type { ConstantSpans } from '../constant-spans.ts';
@@ -17,6 +18,7 @@ import type { PairValues } from '../pair-values.ts';
 import type { Form, Instruction, InstructionOf, Program, Variable } from '../program.ts';
 import { createTensor } from '../tensor.ts';
 import type { Host } from '../words/word.ts';
+import { countStatements } from './count-work.ts';
 
 /** Follows what the values of a program wait for. Its functions wrap compiled instructions. */
 export interface Tracker {
@@ -77,6 +79,7 @@ export function createMachine(program: Program, values: Values, host: Host, kind
     compile: (expr) =>
       compile(expr, slots, machine.watcher?.calls ? { ...machine, statementWatcher: machine.watcher.calls } : machine),
   };
+  if (hasWorkLimit()) countStatements(machine.interpreter);
   for (const variable of program.variables.values()) {
     const initial = emptyValues(variable, machine);
     for (const [worker, frame] of machine.frames.entries()) frame[machine.slot(variable)] = initial[worker];
