@@ -34,6 +34,8 @@ Formats:
   sarif  SARIF 2.1.0, for code scanning services
   github inline annotations, for GitHub Actions
 
+Each training gets a short trial run, which warns of an early NaN, a divergence, or a short run without progress.
+
 \`--fix\` applies safe fixes until none is left, and formats the changed lines. It never applies a suggestion, such as the
 fix of a typo. With - as the file, the fixed text goes to standard output, and the issues go to standard error.
 

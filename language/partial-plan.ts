@@ -5,6 +5,7 @@
 
 import type { AstNode, LangiumDocument } from 'langium';
 import type { Place, PlannedFile, StoppedExperiment } from '../runtime/api/plan.ts';
+import { IMPORTED_SYNTAX, unreadableNames } from './broken-imports.ts';
 import * as ast from './generated/ast.ts';
 import { piecesOf } from './incremental/blocks.ts';
 import { type ElaboratedFile, plannedFile, sourceRange } from './semantics/elaborate-file.ts';
@@ -16,6 +17,7 @@ export interface PartialPlan {
 }
 
 interface FoundError {
+  readonly code: string;
   readonly message: string;
   readonly place: Place;
   /** See `DiagnosticData`. */
@@ -48,6 +50,8 @@ export function partialPlan(
     if (error.stops !== undefined)
       return { error, nodes: model.declarations.filter((one) => ast.isExperiment(one) && one.name === error.stops) };
     const before = pieces.findLast((piece) => startOf(piece) <= offset);
+    if (error.code === IMPORTED_SYNTAX && ast.isImport(before))
+      return { error, nodes: [], names: [...unreadableNames(before)] };
     const isInside = offset < (before?.$cstNode?.end ?? 0);
     const meant = isInside ? null : MEANT_AS_DECLARATION.exec(headAbove(text, offset, before?.$cstNode?.end ?? 0));
     const named = ast.isImport(before) ? before.names.find((name) => startOf(name) === offset) : undefined;

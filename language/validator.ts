@@ -22,6 +22,7 @@ import { placeInMessage } from '../runtime/base/text/place-in-message.ts';
 import type { BackgroundChecks } from './background/background-checks.ts';
 import type { Delegate } from './background/portable-work.ts';
 import { elaboratedWithThread } from './background/slow-tables.ts';
+import { withBrokenImports } from './broken-imports.ts';
 import type { Catalogs } from './catalogs.ts';
 import { lacksModels } from './data-files.ts';
 import { DIAGNOSTIC_CODES } from './docs/diagnostics/list.ts';
@@ -70,6 +71,7 @@ export function checkModel(
   background: BackgroundChecks,
   log: LogFault,
   delegate: Delegate | undefined,
+  parser: LangiumCoreServices['parser'],
 ): (model: Model, accept: ValidationAcceptor, token: Cancellation.CancellationToken) => Promise<void> {
   return async (model, accept, token) => {
     const document = model.$document;
@@ -83,7 +85,8 @@ export function checkModel(
       });
       return;
     }
-    for (const issue of await issuesOf(document, catalogs, background, delegate, token)) {
+    const issues = await issuesOf(document, catalogs, background, delegate, token);
+    for (const issue of withBrokenImports(issues, document, parser.Lexer, catalogs(document))) {
       if (issue.cause) log('a check failed', issue.cause);
       accept(issue.severity, messageOf(issue), infoOf(issue));
     }
@@ -101,7 +104,8 @@ async function issuesOf(
     const { model, issues } = await elaboratedWithThread(document, catalogs(document), delegate, token);
     await finishedWithPauses(background.listTasks(document), token);
     const all = withoutEchoes([...issues, ...withoutLinkedSwitches(background.issuesOf(document), model)]);
-    return withDeadCode(withDeclaredArguments(all, model), model);
+    const checked = withDeadCode(withDeclaredArguments(all, model), model);
+    return [...checked, ...background.trialRuns.issuesOf(document, checked)];
   } catch (error) {
     if (isOperationCancelled(error)) throw error;
     const model = document.parseResult.value as Model;

@@ -65,7 +65,7 @@ export function ambiguousStatements(text: string, start = 0, end = text.length):
 /** Where ranks are computed, a Python spelling anywhere in the declaration suggests that `r ^ d` is not a power. */
 function declarationsWithPartners(statements: readonly LooseStatement[], text: string): Span[] {
   const declarations: Span[] = [];
-  for (const statement of statements.filter(mayComputePartner)) {
+  for (const statement of statements.filter((one) => mayComputePartner(one, text))) {
     if (statement.start < (declarations.at(-1)?.end ?? 0)) continue;
     const [start, end] = declarationSpan(text, statement.start);
     declarations.push({ start, end });
@@ -75,15 +75,34 @@ function declarationsWithPartners(statements: readonly LooseStatement[], text: s
 
 const has = ({ tokens }: LooseStatement, sign: string): boolean => tokens.some(({ text }) => text === sign);
 
-/** `r ^ 1` and `r ^ d`, but not the usual powers `2 ^ k`, `v ^ 2` and `v ^ 0.5`. */
-const mayComputePartner = ({ tokens }: LooseStatement): boolean =>
-  tokens.some(
-    (base, i) =>
-      tokens[i + 1]?.text === '^' && !/^\d/.test(base.text) && !/^(?:2|-|\d+\..*)$/.test(tokens[i + 2]?.text),
+/** The positions of the signs `^` whose base may be an integer variable, unlike in `2 ^ k` and `beta ^ t`. */
+const caretsAfterIntegers = ({ tokens, start }: LooseStatement, text: string): number[] =>
+  tokens.flatMap((base, i) =>
+    tokens[i + 1]?.text === '^' && !/^\d/.test(base.text) && !isDeclaredAsReal(base.text, text, start) ? [i + 1] : [],
   );
 
+/** `r ^ 1` and `r ^ d`, but not the usual powers `v ^ 2` and `v ^ 0.5`. */
+const mayComputePartner = (statement: LooseStatement, text: string): boolean =>
+  caretsAfterIntegers(statement, text).some((i) => !/^(?:2|-|\d+\..*)$/.test(statement.tokens[i + 1]?.text));
+
+/** Only a method has vectors, whose squares and roots are no exclusive or. */
+function mayBeExclusiveOr(statement: LooseStatement, text: string): boolean {
+  if (has(statement, 'xor') || caretsAfterIntegers(statement, text).length === 0) return false;
+  const [start] = declarationSpan(text, statement.start);
+  const isInMethod = /^\s*(?:optimizer|problem|compressor|aggregator|attack|schedule)\b/.test(text.slice(start));
+  return !isInMethod || has(statement, '**') || mayComputePartner(statement, text);
+}
+
+/** An exclusive or needs integers. The declaration may not parse, so its text is searched. */
+function isDeclaredAsReal(name: string, text: string, offset: number): boolean {
+  if (!/^\w+$/.test(name)) return false;
+  const code = text.slice(...declarationSpan(text, offset)).replace(LEXEME, '');
+  const asReal = `\\s*:\\s*(?:real|positive|fraction)\\b|(?:\\s*:\\s*\\w+)?\\s*=\\s*\\d+(?:\\.\\d|e-)`;
+  return new RegExp(`\\b${name}(?:${asReal})`).test(code);
+}
+
 function caveatOf(statement: LooseStatement, text: string): string | undefined {
-  if (has(statement, '^') && !has(statement, 'xor')) return CARET;
+  if (mayBeExclusiveOr(statement, text)) return CARET;
   for (const comment of statement.comments.filter((one) => one.text.startsWith('//'))) {
     const rest = comment.text.slice(2);
     // A comment that hides a closing bracket can only be a division, but the hidden text may be ambiguous.

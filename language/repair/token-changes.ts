@@ -111,10 +111,16 @@ function replacement({ tokens, index, isError }: ChangePlace, text: string, next
   return isError && !mayBegin && isConnective(next) ? change(type === 'ID' ? 2.2 : 1.8) : [];
 }
 
+function hasExtraClosingBrace(tokens: ChangePlace['tokens']): boolean {
+  const count = (brace: string): number => tokens.filter(({ type }) => type === brace).length;
+  return count('}') > count('{');
+}
+
 /** An operator or keyword before the error is the end of an unfinished line, not a token too many. */
 function deletion({ tokens, index, isError }: ChangePlace): TokenChange[] {
   const { text } = tokens[index];
   const change = (cost: number): TokenChange[] => [{ action: 'delete', index, text: '', cost }];
+  if (text === '}' && !isError && !hasExtraClosingBrace(tokens)) return [];
   if (/^[()[\]{}]$/.test(text))
     return /^[([{]$/.test(text) && tokens[index + 1]?.isFirstOnLine !== false ? [] : change(isError ? 1.6 : 1.9);
   if (tokens[index].isFirstOnLine) return [];

@@ -23,6 +23,7 @@ import {
 import { misspeltUnitAt } from './misspelt-unit.ts';
 import {
   assignmentWithoutLet,
+  categoryAsKeyword,
   flagsOfProgram,
   lineOfYaml,
   listedCollective,
@@ -135,6 +136,7 @@ type Habit = (spot: SyntaxSpot) => SyntaxIssue | undefined;
 
 const HABITS: readonly Habit[] = [
   untypedParameters,
+  categoryAsKeyword,
   whereInLoop,
   rangeInBrackets,
   factorOutsideOfVary,

@@ -71,3 +71,23 @@ describe('syncline check', () => {
       assert.deepEqual((await call(['plan', '.'])).stderr, 'error: expected a file, found the directory `.`\n');
     }));
 });
+
+describe('trial runs of `syncline check`', () => {
+  const text = `optimizer root {
+  x -= 0.1 * sqrt(-gradient ** 2)
+}
+experiment e { train quadratic([1]) with root for 20 steps }
+`;
+
+  it('warn after the fixes, unless they are switched off, and `run` makes none', () =>
+    inFolder({ 'root.syncline': text }, async ({ call }) => {
+      const warning = /^root.syncline:2:3: warning\[train\/trial\]: in a trial run, the weights are NaN from step 1/;
+      assert.match((await call(['check', '--fix', 'root.syncline'])).stdout, warning);
+      const checked = await call(['check', 'root.syncline']);
+      assert.match(checked.stdout, warning);
+      assert.equal(checked.code, 0);
+      assert.equal((await call(['check', '--no-trial', 'root.syncline'])).stdout, '');
+      const { stdout, stderr } = await call(['run', 'root.syncline']);
+      assert.doesNotMatch(stdout + stderr, /train\/trial/);
+    }));
+});

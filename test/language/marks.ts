@@ -11,6 +11,7 @@
  */
 import assert from 'node:assert/strict';
 import { type Analysis, createAnalyzer, type PlacedIssue } from '../../language/analyze.ts';
+import type { TryTraining } from '../../language/background/trial-runs.ts';
 import { decodeText } from '../../runtime/base/text/decode-text.mjs';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { exampleBytes, exampleFile } from './example-file.ts';
@@ -19,6 +20,7 @@ import { describeModel } from './python-models.ts';
 /** Files that the tests can import. */
 const NEIGHBOURS: Readonly<Record<string, string>> = {
   'memory:/broken.syncline': 'topology broken = torus(4, 4)',
+  'memory:/unreadable.syncline': 'let size = 1 MiB\n\ntopology net(bw: bandwidth) = ring(8, bandwidth: bw)',
   'memory:/pair.json': '{ "ranks": 2, "latency": "1 us",\n  "links": [{ "from": 0, "to": 1 }] }',
   'memory:/negative.json': '{ "ranks": 2, "links": [\n  { "from": 0, "to": 1, "bandwidth": "-4 GB/s" }] }',
   'memory:/broken.json': '{ "ranks": 2,\n  "links": [{ "from": 0 "to": 1 }] }',
@@ -94,9 +96,9 @@ export function readMarks(marked: string): { readonly text: string; readonly mar
 }
 
 /** Asserts that the issues of the file are exactly the marked ones. A file without marks must have no issues. */
-export async function expectIssues(marked: string): Promise<readonly PlacedIssue[]> {
+export async function expectIssues(marked: string, trial?: TryTraining): Promise<readonly PlacedIssue[]> {
   const { text, marks } = readMarks(marked);
-  const { issues } = await analyze(text);
+  const { issues } = await analyze(text, trial);
   const found = issues.map((issue) => spell(markOf(issue, text))).sort();
   const expected = marks.map(spell).sort();
   assert.deepEqual(found, expected, `\n${issues.map(describe).join('\n')}`);
@@ -126,8 +128,8 @@ export async function expectFixed(marked: string, fixed: string): Promise<void> 
   await expectIssues(text);
 }
 
-export function analyze(text: string): Promise<Analysis> {
-  return analyzeText(text, 'memory:/test.syncline', undefined, describeModel);
+export function analyze(text: string, trial?: TryTraining): Promise<Analysis> {
+  return analyzeText(text, 'memory:/test.syncline', undefined, describeModel, trial);
 }
 
 /** Message and hint, as an editor shows them. */

@@ -25,6 +25,19 @@ topology t(hubs = 1) {
   switch hub
 }`;
 
+/** Only a run finds out that the loop never ends. */
+const ENDLESS = `fn halvings(size: real) {
+  let left = size
+  while left > 0 { left = left + 1 }
+  return left
+}
+optimizer stuck {
+  x -= gradient / halvings(norm(gradient))
+}
+experiment e {
+  train quadratic([1]) with stuck for 50 steps
+}`;
+
 const END = '// end.';
 
 /** The editor chooses the indentation. */
@@ -139,6 +152,26 @@ describe('typing with completion', () => {
       await person.press('Enter');
     });
     assert.equal(lines[1], 'train leastSquares(fromCsv("./cars.csv")) with momentum(0.1)');
+  });
+
+  it('goes on after a loop that never ends, and then marks the failure of a trial run', async () => {
+    const { page, workbench } = scenario;
+    const warning = page.locator('.squiggly-warning');
+    const typed = linesOf(ENDLESS);
+    const lines = await inNewFile(async () => {
+      await page.keyboard.insertText(typed.slice(0, -3).join('\n'));
+      await page.keyboard.press('Enter');
+      await typeLines(typed.slice(-3));
+      await page.locator('.squiggly-error').waitFor({ state: 'hidden' });
+      await page.keyboard.type('experiment f { train quadratic([1]) with sgd(1e-12) for 20 steps }');
+      await page.locator('.squiggly-error').waitFor({ state: 'hidden' });
+      await warning.waitFor();
+      await workbench.command('Go to Next Problem (Error, Warning, Info)');
+      await page.locator('.marker-widget', { hasText: 'in a trial run, the loss stays at 0.5' }).waitFor();
+      await workbench.shoot('typing-trial-run');
+      await page.keyboard.press('Escape');
+    });
+    assert.deepEqual(lines.slice(0, typed.length), typed);
   });
 
   it('keeps the names of new axes and nodes', () => assertTyped(NEW_AXES));

@@ -1,30 +1,34 @@
-/** The hover of a kind. It begins with what concerns this call, and leaves to the reference what does not fit. */
-import type { AstNode } from 'langium';
-import type { AnyDescriptor, Catalog } from '../../../runtime/api/descriptor.ts';
+/** The hover of a kind. It begins with the definition and the arguments of this call, and leaves to the reference what does not fit. */
+import { type AstNode, AstUtils } from 'langium';
+import type { AnyDescriptor, Catalog, Param } from '../../../runtime/api/descriptor.ts';
 import * as docs from '../../docs/describe.ts';
 import * as ast from '../../generated/ast.ts';
 import { paramAt } from '../../semantics/expectation.ts';
+import { referredName } from '../../semantics/names/referred-name.ts';
 import { describeDataAt } from './describe-data.ts';
 import { lengthOf, MAX_WORDS } from './shortened.ts';
+
+/** A longer signature is replaced by the names of its parameters. */
+const MAX_SIGNATURE_WORDS = MAX_WORDS / 4;
 
 /** `node` is the name of the kind, or a `chart` line. */
 export function describeCall(node: AstNode, kind: AnyDescriptor, catalog: Catalog): string {
   const call = ast.isCall(node.$container) && node.$container.callee === node ? node.$container : node;
   const args = ast.isCall(call) || ast.isChart(call) ? call.args : [];
-  const written = new Set(args.flatMap((argument) => paramAt(argument, catalog) ?? []).map(({ name }) => name));
+  const written = new Map(args.map((argument) => [paramAt(argument, catalog)?.name, argument]));
   const rowsOf = (isWritten: boolean): string[] =>
     Object.entries(kind.params)
       .filter(([name]) => written.has(name) === isWritten)
-      .map(([name, param]) => `- ${docs.describeParam(name, param)}`);
+      .map(([name, param]) => `- ${docs.describeParam(name, withChosenWords(param, written.get(name)))}`);
   const parts = [describeDataAt(node, catalog), `**${kind.category}** — ${kind.summary}`];
   const signature = docs.fence(docs.signatureOf(kind));
   const optional = [
+    // Later paragraphs would not make sense without the earlier ones.
+    lengthOf(kind.doc) <= MAX_WORDS / 3 ? kind.doc : kind.doc.split('\n\n')[0],
     ...rowsOf(true),
     signature,
     docs.describeKnownNames(kind),
     rowsOf(false).join('\n'),
-    // Later paragraphs would not make sense without the earlier ones.
-    lengthOf(kind.doc) <= MAX_WORDS / 3 ? kind.doc : kind.doc.split('\n\n')[0],
     docs.describeExamples(kind),
     ...kind.cites.map(docs.describeCitation),
   ];
@@ -34,8 +38,21 @@ export function describeCall(node: AstNode, kind: AnyDescriptor, catalog: Catalo
     .join(', ')}`;
   for (const [index, part] of optional.entries()) {
     const reserved = index < optional.indexOf(signature) ? names : '';
-    if (lengthOf([...parts, part, reserved].join(' ')) <= MAX_WORDS) parts.push(part);
+    const isLong = part === signature && lengthOf(signature) > MAX_SIGNATURE_WORDS;
+    if (!isLong && lengthOf([...parts, part, reserved].join(' ')) <= MAX_WORDS) parts.push(part);
     else if (part === signature && lengthOf([...parts, names].join(' ')) <= MAX_WORDS) parts.push(names);
   }
   return parts.filter(Boolean).join('\n\n');
+}
+
+/** Keeps the choices that the argument names, or else the default. The signature lists all of them. */
+function withChosenWords(param: Param, argument: ast.Argument | undefined): Param {
+  if (!param.choices) return param;
+  const names = argument
+    ? AstUtils.streamAst(argument).filter(ast.isNameReference).map(referredName).toArray()
+    : [param.default];
+  return {
+    ...param,
+    choices: Object.fromEntries(Object.entries(param.choices).filter(([word]) => names.includes(word))),
+  };
 }

@@ -21,6 +21,12 @@ describe('the order of completion', () => {
     }
   });
 
+  it('begins with the operations in an empty experiment', async () => {
+    const labels = await labelsAt('|');
+    assert.deepEqual(labels.slice(0, 3), ['allreduce', 'train', 'pretrain']);
+    assert.ok(labels.indexOf('alltoall') < labels.indexOf('chart'), labels.join());
+  });
+
   it('has only algorithms that do the collective', async () => {
     assert.deepEqual((await labelsAt('allreduce 1 MiB on h100(1) using |')).slice(0, 2), ['nccl', 'ring']);
     const labels = await labelsAt('alltoall 1 MiB on h100(1) using |');

@@ -51,7 +51,16 @@ describe('hover', () => {
     });
   }
 
-  it('begins with the arguments of this call, and stays under 300 words', async () => {
+  it('gives the definition first, and describes only the chosen split', async () => {
+    for (const name of ['twoLayerNetwork', 'softmaxRegression']) {
+      const found = await hover(`problem p = |${name}(digits, split: dirichlet)`);
+      const definition = found.indexOf(builtinCatalog.find('problem', name)!.doc.split('\n\n')[0]);
+      assert.ok(definition >= 0 && definition < found.indexOf('- `data`'), found);
+      assert.ok(found.includes('- `dirichlet`') && !found.includes('- `sorted`'), found);
+    }
+  });
+
+  it('describes the arguments of this call, and stays under 300 words', async () => {
     const found = await hover('workers w = work|ers(4, corrupted: 25%)');
     assert.ok(found.includes('- `corrupted`') && !found.includes('- `computeTime`'), found);
     const long = await hover(`let a = 1\n/** ${'More words. '.repeat(200)}*/\nlet bi|g = a`);

@@ -96,6 +96,30 @@ describe('imports', () => {
     );
   });
 
+  it('stop only the experiments that need a declaration with a syntax error', async () => {
+    const main = `import "./clusters.syncline"\n${use}\nexperiment f { train quadratic([1]) with mine for 5 steps }`;
+    for (const broken of [
+      'optimiser mine = sgd(0.1)',
+      'optimizer mine(lr: real) = sgd(lr)',
+      'optimizer mine {\n  x -= gradient\n  x = x *\n}',
+      'let rate = 0.1 0.2\noptimizer mine = sgd(rate)',
+    ]) {
+      const { issues, partial } = await analyzeFiles(main, { 'clusters.syncline': CLUSTERS + broken });
+      assert.deepEqual(
+        issues.map(({ code, severity }) => [code, severity]),
+        [['import/syntax', 'error']],
+      );
+      assert.deepEqual(
+        partial?.planned.plan.experiments.map(({ name }) => name),
+        ['e'],
+      );
+      assert.deepEqual(
+        partial?.stopped.map(({ name, error }) => [name, error.line]),
+        [['f', 1]],
+      );
+    }
+  });
+
   it('report a circular definition across files, with all of its declarations', async () => {
     const files = { 'b.syncline': 'import "./main.syncline"\nlet b = c\nlet c = a + 1' };
     const { issues } = await analyzeFiles('import "./b.syncline"\nlet a = b', files);

@@ -9,14 +9,14 @@ import { applyEdits, type Edit } from '../../../syntax/source-tokens.ts';
 import { IMPLEMENTATION_PARAMS, MAXIMIZE_ADVICE, SGD_KINDS } from '../../../torch-optim/optimizers.ts';
 import { kindNamed } from '../../bodies/declared-kinds.ts';
 import { type SpottedIssue, sourceText } from '../../context.ts';
-import { findAxis } from '../../expectation.ts';
-import { code, replaceLikelyBy, replaceSafelyBy, simpleError, unknownName } from '../../issues.ts';
+import { findAxis, paramAt } from '../../expectation.ts';
+import { code, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError, unknownName } from '../../issues.ts';
 import { argumentHint, isKnownAs, kindHint, kindsNear, type Place } from '../../names/catalog-lookup.ts';
 import { declarationsNamed } from '../../names/declaration-index.ts';
 import { variantAsArgument } from '../../names/kind-variants.ts';
 import { isMisspelling } from '../../names/nearest.ts';
 import { referredName } from '../../names/referred-name.ts';
-import { abbreviates } from '../../names/same-words.ts';
+import { abbreviates, hasWords, wordsOf } from '../../names/same-words.ts';
 import { placeOf } from '../../names/unknown-kind.ts';
 import { spanOfSpot } from '../../span.ts';
 import { impliedHint, impliedReplacement } from './kinds-called.ts';
@@ -160,6 +160,12 @@ export function unknownParameter(
   const isShortTypo =
     name.length === 3 && Object.keys(kind.params).some((one) => one.length > 3 && isMisspelling(name, one));
   if (typo || isShortTypo) return { ...issueWith(), spot };
+  // `norm` for `maxNorm`, although other kinds have this name too.
+  const isOmitted = (one: string): boolean =>
+    isRequired(kind.params[one]) && !call.args.some((arg) => paramAt(arg, catalog)?.name === one);
+  const longer = Object.keys(kind.params).filter((one) => isOmitted(one) && hasWords(wordsOf(one), wordsOf(name)));
+  if (!elsewhere && longer.length === 1)
+    return { ...issueWith(`did you mean ${code(longer[0])}?`), fixes: [replaceBy(longer[0])], spot };
   return { ...issueWith(elsewhere ?? otherKindHint(name, kind, placeOf(call, kind.category, catalog))), spot };
 }
 

@@ -14,6 +14,20 @@ const MESSAGE = `long.syncline:3:3: error[measure/too-long]: a trace keeps at mo
   hint: keep fewer: \`trace(every: 5)\`
 `;
 
+describe('the interval of a target', () => {
+  it('is marked if it is longer than every run', () =>
+    expectIssues(`
+      experiment late {
+        train quadratic([1]) with sgd(0.1) until loss <= 0.1 every 500 steps within 200 steps
+                                                                   ^^^ warning train/run-length the run has at most 200 steps
+      }
+      experiment swept {
+        train quadratic([1]) with sgd(0.1) until loss <= 0.1 every n steps within 200 steps
+        vary n = [200, 500]
+      }
+    `));
+});
+
 describe('a trace', () => {
   const cases = [
     [FILE('10_000_000', 1), MESSAGE],

@@ -11,6 +11,21 @@ describe('an import', () => {
              ^^^^^^^^^^^^^^^^^ import/itself a file cannot import itself
     `));
 
+  it('of a file with a syntax error, which replaces the errors at the uses of what is unreadable', () =>
+    expectIssues(`
+      import "./unreadable.syncline"
+             ^^^^^^^^^^^^^^^^^^^^^^^ import/syntax has a syntax error on line 3: expected \`{\` and a body
+      experiment e { allreduce size on net(10 GB/s) using rign }
+                                                          ^^^^ name/unknown
+    `));
+
+  it('of a file with a syntax error in a declaration that is not used', () =>
+    expectIssues(`
+      import "./unreadable.syncline"
+             ^^^^^^^^^^^^^^^^^^^^^^^ warning import/syntax write a function
+      experiment e { allreduce size on ring(4, bandwidth: 1 GB/s) using ring }
+    `));
+
   it('of a file in another encoding', () =>
     expectIssues(`
       import "./old.syncline"

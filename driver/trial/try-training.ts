@@ -1,0 +1,166 @@
+/**
+ * Runs the beginning of a training within a budget of counted work, and says how it fails. A trial has the seeds, data
+ * and schedules of the real run, so what it finds also happens there. It writes nothing, and loads no plugin.
+ */
+import type { TrialFailure } from '../../language/background/trial-issues.ts';
+import type { TryTraining } from '../../language/background/trial-runs.ts';
+import { createTimes } from '../../language/semantics/estimates/estimate-time.ts';
+import { validKind } from '../../language/semantics/values/valid-kind.ts';
+import type { Catalog } from '../../runtime/api/descriptor.ts';
+import type { Expr } from '../../runtime/api/expr.ts';
+import { type Experiment, PLAN_VERSION, type Train } from '../../runtime/api/plan.ts';
+import type { TrainSpec } from '../../runtime/api/run.ts';
+import { usesTorch } from '../../runtime/api/torch.ts';
+import { beforeRun } from '../../runtime/base/expr/before-run.ts';
+import { countPoints } from '../../runtime/base/expr/grid.ts';
+import { namesIn } from '../../runtime/base/expr/walk.ts';
+import { referencesIn } from '../../runtime/base/files/large-files.ts';
+import { groupBy } from '../../runtime/base/group-by.ts';
+import { type WorkLimit, withWorkLimit } from '../../runtime/base/numbers/work-limit.ts';
+import { NANOSECONDS_PER_WORK } from '../../runtime/bodies/methods/words/word.ts';
+import { usesPlugins } from '../../runtime/host/plugins/uses-plugins.ts';
+import { createPointRunner } from '../../runtime/operations/run-point.ts';
+import { createSpecAt } from '../../runtime/operations/spec-at-point.ts';
+import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { resultExpressions } from '../../runtime/report/table/asked-columns.ts';
+import { datasetsIn } from '../../runtime/training/methods/data/describe-samples.ts';
+import { failureOfRun, type RunFailure } from './failure-of-run.ts';
+
+/** Multiplications for all runs of an experiment. */
+const BUDGET = 1e7;
+/** The estimate chooses the last step of a run. The run is abandoned if its counted work exceeds this multiple of its budget. */
+const OVERRUN = 3;
+const MAX_STEPS = 5000;
+const MAX_RUNS = 64;
+/** Numbers in a data set. */
+const MAX_DATA = 1e6;
+
+interface Run {
+  readonly point: number;
+  readonly spec: TrainSpec;
+}
+
+/** `catalog` has the plugins of the file. */
+export function canTry(experiment: Experiment, catalog: Catalog): boolean {
+  return (
+    !experiment.search &&
+    countPoints(experiment.axes) * experiment.repeat <= MAX_RUNS &&
+    !resultExpressions(experiment).some((expr) => namesIn(expr).has('diverged')) &&
+    !usesTorch(experiment) &&
+    !usesPlugins({ version: PLAN_VERSION, experiments: [experiment] }, catalog) &&
+    referencesIn(experiment).length === 0
+  );
+}
+
+export const tryInThisThread: TryTraining = async (experiment, catalog) =>
+  canTry(experiment, catalog) ? tryTraining(experiment) : [];
+
+/**
+ * Sweeps include bad settings on purpose, so all runs must fail. Of compared methods, a written one is reported if all
+ * its runs fail at a statement. `cancelled` is described at `WorkLimit`.
+ */
+export function tryTraining(experiment: Experiment, cancelled?: Int32Array): readonly TrialFailure[] {
+  try {
+    const byMethod = groupBy(runsOf(experiment), ({ spec: { optimizer } }) => (optimizer.body ? optimizer.kind : ''));
+    const isCompared = byMethod.size > 1;
+    if (isCompared) byMethod.delete('');
+    const trial = { experiment, budget: BUDGET / byMethod.size, needsFault: isCompared, cancelled };
+    return [...byMethod].flatMap(([method, runs]) => {
+      const failure = runs.every(isAttacked) || runs.some(hasLargeData) ? undefined : failureOfAll(runs, trial);
+      if (!failure) return [];
+      const all = `all ${runs.length} runs${isCompared ? ` of \`${method}\`` : ''} fail`;
+      const message = runs.length > 1 ? `${failure.message}, and ${all}` : failure.message;
+      return [{ ...failure, message, ...(isCompared && { method }) }];
+    });
+  } catch {
+    // Such as an argument without a value at some point, which the checker and the real run report.
+    return [];
+  }
+}
+
+function runsOf(experiment: Experiment): readonly Run[] {
+  const { grid, scopeAt } = beforeRun(experiment);
+  // Curves and watched conditions cost work, and change no step.
+  const specAt = createSpecAt({ ...experiment, watches: [], trace: null, field: null, particles: false });
+  return Array.from({ length: grid.nPoints * experiment.repeat }, (_, run) => {
+    const [point, repeat] = [run % grid.nPoints, Math.floor(run / grid.nPoints)];
+    return { point, spec: { ...specAt(scopeAt(point), experiment.seed + repeat), id: 'trial' } as TrainSpec };
+  });
+}
+
+/** A failure under an attack is a result, and no mistake. */
+function isAttacked({ spec }: Run): boolean {
+  const workers = spec.workers && validKind('workers', spec.workers, builtinCatalog);
+  return Boolean(workers?.descriptor.facts(workers.values).nCorrupted);
+}
+
+function hasLargeData({ spec }: Run): boolean {
+  const problem = validKind('problem', spec.problem, builtinCatalog);
+  return (problem ? datasetsIn(problem) : []).some(({ descriptor, values }) => {
+    const { nSamples, nFeatures, nStored = nFeatures } = descriptor.shape(values);
+    return nSamples * nStored > MAX_DATA;
+  });
+}
+
+interface Trial {
+  readonly experiment: Experiment;
+  readonly budget: number;
+  /** Whether only a failure at a statement counts. */
+  readonly needsFault: boolean;
+  readonly cancelled: Int32Array | undefined;
+}
+
+/** Stops at the first run that does not fail within the remaining budget. */
+function failureOfAll(
+  runs: readonly Run[],
+  { experiment, budget, needsFault, cancelled }: Trial,
+): TrialFailure | undefined {
+  const runPoint = createPointRunner(builtinCatalog);
+  const estimateAt = createEstimates(experiment);
+  let left = budget;
+  let reported: RunFailure | undefined;
+  for (const { point, spec } of runs) {
+    const { once, perStep } = estimateAt(point);
+    const step = Math.min(MAX_STEPS, Math.floor((left - once) / perStep));
+    if (!(step >= 1) || (cancelled && Atomics.load(cancelled, 0) !== 0)) return undefined;
+    // A rung that no run passes ends the trial, while schedules keep their real length.
+    const limit = { goal: literal(1), rungs: [{ step, most: 0 }] };
+    const { maxSteps, until, epochs, budget: amount } = spec.stop;
+    // Only a run that reaches its end needs a history of its loss.
+    const mayEnd = maxSteps <= step || Boolean(until || epochs || amount);
+    const work: WorkLimit = { most: OVERRUN * left, spent: 0, isExceeded: false, cancelled };
+    const result = withWorkLimit(work, () =>
+      runPoint({ ...spec, ...(mayEnd && { course: true }), isReplay: true, limit }),
+    );
+    const failure = work.isExceeded ? undefined : failureOfRun(result, experiment);
+    if (!failure || (needsFault && !failure.fault)) return undefined;
+    // The message must not claim more than the mildest failure.
+    if (!reported || (failure.isMild && !reported.isMild)) reported = failure;
+    left -= Math.max(work.spent / OVERRUN, once + perStep * (result.ok ? (result.metrics.steps ?? step) : step));
+  }
+  return reported;
+}
+
+/** The work of a run at a point, in multiplications; NaN if it is unknown. */
+function createEstimates(
+  experiment: Experiment,
+): (point: number) => { readonly once: number; readonly perStep: number } {
+  const [short, long] = [1, 1 + MAX_STEPS].map((nSteps) => createTimes(withSteps(experiment, nSteps), builtinCatalog));
+  const workOf = (seconds = Number.NaN): number => (seconds * 1e9) / NANOSECONDS_PER_WORK;
+  return (point) => {
+    const ofShort = workOf(short.secondsAt(point));
+    const perStep = (workOf(long.secondsAt(point)) - ofShort) / MAX_STEPS;
+    return { once: ofShort + workOf(short.builtAt(point)?.seconds ?? 0), perStep };
+  };
+}
+
+const literal = (value: number): Expr => ({ op: 'literal', value });
+
+function withSteps(experiment: Experiment, nSteps: number): Experiment {
+  const run = experiment.run as Train;
+  const count = literal(nSteps);
+  // A target is measured in each step, which can take longer than the step.
+  const stop: Train['stop'] =
+    run.stop.form === 'until' ? { ...run.stop, within: count, budget: undefined } : { form: 'steps', count };
+  return { ...experiment, trace: null, run: { ...run, stop } };
+}

@@ -1,0 +1,82 @@
+/**
+ * The thread for trial runs: its messages, and the thread itself. A run cannot pause, so proofs and hints have another
+ * thread.
+ */
+import { parentPort, Worker } from 'node:worker_threads';
+import { canTry, tryTraining } from '../driver/trial/try-training.ts';
+import type { TrialFailure } from '../language/background/trial-issues.ts';
+import type { TryTraining } from '../language/background/trial-runs.ts';
+import type { Experiment } from '../runtime/api/plan.ts';
+
+/** The `workerData` of the thread. */
+export const TRIAL_THREAD = 'trial runs';
+
+interface Order {
+  readonly experiment: Experiment;
+  readonly cancelled: Int32Array;
+}
+
+/** ms that a cancelled trial has to stop before its thread is terminated. Only bodies read the flag. */
+const PATIENCE = 500;
+/** ms without work, after which the thread ends and returns its memory. */
+const REST = 30_000;
+/** A trial that needs more ends its thread. */
+const HEAP = { maxYoungGenerationSizeMb: 4, maxOldGenerationSizeMb: 256 };
+
+/** `path` is the script of the server, which calls `answerTrials` in this thread. Trials must not overlap. */
+export function createTrialThread(path: string): TryTraining {
+  let thread: Worker | undefined;
+  let settle: ((failures: readonly TrialFailure[]) => void) | undefined;
+  let rest: ReturnType<typeof setTimeout> | undefined;
+
+  /** The server goes on, and the next trial gets a new thread. */
+  function end(worker: Worker): void {
+    if (thread !== worker) return;
+    thread = undefined;
+    void worker.terminate();
+    settle?.([]);
+  }
+
+  function start(): Worker {
+    const worker = new Worker(path, {
+      workerData: TRIAL_THREAD,
+      resourceLimits: HEAP,
+      execArgv: [],
+      stdout: true,
+      stderr: true,
+    });
+    worker.on('message', (failures: readonly TrialFailure[]) => thread === worker && settle?.(failures));
+    worker.on('error', () => end(worker));
+    worker.on('exit', () => end(worker));
+    // After the listeners, which would keep the process alive.
+    worker.unref();
+    return worker;
+  }
+
+  return async (experiment, catalog, token) => {
+    if (!canTry(experiment, catalog)) return [];
+    clearTimeout(rest);
+    thread ??= start();
+    const worker = thread;
+    const cancelled = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+    let patience: ReturnType<typeof setTimeout> | undefined;
+    const listener = token.onCancellationRequested(() => {
+      Atomics.store(cancelled, 0, 1);
+      patience = setTimeout(end, PATIENCE, worker).unref();
+    });
+    const failures = await new Promise<readonly TrialFailure[]>((resolve) => {
+      settle = resolve;
+      worker.postMessage({ experiment, cancelled } satisfies Order);
+    });
+    listener.dispose();
+    clearTimeout(patience);
+    rest = setTimeout(end, REST, worker).unref();
+    return failures;
+  };
+}
+
+export function answerTrials(): void {
+  parentPort?.on('message', ({ experiment, cancelled }: Order) =>
+    parentPort?.postMessage(tryTraining(experiment, cancelled)),
+  );
+}

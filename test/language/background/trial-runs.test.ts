@@ -1,0 +1,137 @@
+/** The warnings of trial runs: where they stand, what they say, and when there are none. */
+import assert from 'node:assert/strict';
+import { tryInThisThread } from '../../../driver/trial/try-training.ts';
+import { CAUSE_CODES } from '../../../language/background/trial-issues.ts';
+import type { TryTraining } from '../../../language/background/trial-runs.ts';
+import { DIAGNOSTIC_CODES } from '../../../language/docs/diagnostics/list.ts';
+import { analyze, expectIssues } from '../marks.ts';
+
+const expectTried = (marked: string) => expectIssues(marked, tryInThisThread);
+const codesOf = async (text: string) => (await analyze(text, tryInThisThread)).issues.map(({ code }) => code);
+
+const ROOT = 'optimizer root {\n  x -= 0.1 * sqrt(-abs(gradient))\n}\n';
+const DOUBLING = 'optimizer doubling(lr: positive) {\n  x -= lr * gradient * max(1, norm(gradient))\n}\n';
+
+describe('a trial run', () => {
+  it('marks the statement that gives NaN, once for all experiments', () =>
+    expectTried(`
+      optimizer root {
+        let size = sqrt(-abs(gradient))
+        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning train/trial in a trial run, the weights are NaN from step 1 (in \`a\`, and 1 more)
+        x -= 0.1 * size
+      }
+      experiment a { train quadratic([1]) with root for 1_000_000 steps }
+      experiment b { train quadratic([2]) with root for 20 steps }
+    `));
+
+  it('marks the optimizer if all runs diverge', () =>
+    expectTried(`
+      experiment e {
+        train twoLayerNetwork(gaussianRegression(samples: 20), activation: relu)
+          with momentum(lr) for 200 steps
+               ^^^^^^^^^^^^ warning train/trial and all 2 runs fail
+        vary lr = [10, 30]
+      }
+    `));
+
+  it('marks the problem if its labels are large', () =>
+    expectTried(`
+      problem rents = twoLayerNetwork(fromCsv("./rents.csv", label: "rent", omit: ["Id"]), activation: relu, intercept: true)
+      experiment e {
+        train rents with sgd(2) for 200 steps
+              ^^^^^ warning train/trial \`labels: standardized\`
+      }
+    `));
+
+  it('reports a loss that stays, rises or is NaN only if it reaches the last step', async () => {
+    const failures = [
+      ['quadratic([1]) with sgd(1e-12)', 'the loss stays at 0.5 in all 40 steps'],
+      ['quadratic([1]) with growing', 'the loss rises from 0.5 to 0.542 in 40 steps'],
+      ['counts with sgd(0.0001)', 'the final loss is NaN'],
+    ];
+    for (const [line, message] of failures) {
+      const messagesAfter = async (nSteps: string) => {
+        const { issues } = await analyze(
+          `optimizer growing {\n  x = 1.002 * x - 0.001 * gradient\n}
+          problem counts {\n  state rate = [-10]\n  loss = rate[0] - 3 * log(rate[0])\n}
+          experiment e { train ${line} for ${nSteps} steps }`,
+          tryInThisThread,
+        );
+        return issues.filter(({ code }) => code === 'train/trial').map((issue) => issue.message.replace(/ \(.*/, ''));
+      };
+      assert.deepEqual(await messagesAfter('40'), [`in a trial run, ${message}`]);
+      assert.deepEqual(await messagesAfter('10_000'), []);
+    }
+  });
+
+  it('reports workers that never communicate', () =>
+    expectTried(`
+      optimizer local(period: count) {
+        state counter: count = 0
+        x -= 0.1 * gradientAt(x)
+        counter += 1
+        if counter == period { x = average(x) }
+      }
+      experiment e {
+        train softmaxRegression(iris, batch: 4) with local(50) across workers(2) for 20 steps
+                                                     ^^^^^^^^^ warning train/trial the workers never communicate in 20 steps
+      }
+    `));
+
+  it('reports a written method that fails at a statement beside another one', async () => {
+    const text = `${ROOT}experiment e {\n  train quadratic([1]) with method for 20 steps\n  vary method = [sgd(0.1), root]\n}`;
+    assert.deepEqual(await codesOf(text), ['train/trial']);
+  });
+
+  it('is silent if some rates of a sweep diverge, or if the experiment asks for it', async () => {
+    const sweep = (lines: string) =>
+      `${DOUBLING}experiment e {\n  train quadratic([1]) with doubling(lr) for 50 steps\n${lines}\n}`;
+    assert.deepEqual(await codesOf(sweep('vary lr = [10, 20]')), ['train/trial']);
+    assert.deepEqual(await codesOf(sweep('vary lr = [10, 0.1]')), []);
+    assert.deepEqual(await codesOf(sweep('vary lr = [10, 20]\nexpect diverged == 1')), []);
+    assert.deepEqual(await codesOf(sweep('search lr = 10 .. 20 log\nminimize loss within 4 runs')), []);
+  });
+
+  it('is silent if a baseline fails under an attack', async () => {
+    const text = (team: string) =>
+      `${DOUBLING}experiment e { train quadratic([1]) with doubling(10) across workers(4${team}) for 50 steps }`;
+    assert.ok((await codesOf(text(''))).includes('train/trial'));
+    assert.ok(!(await codesOf(text(', corrupted: 25%, attack: signFlip'))).includes('train/trial'));
+  });
+
+  it('yields to a static warning that names the cause, also to a silenced one', async () => {
+    const line = 'experiment e { train quadratic([1]) with sgd(3) for 100 steps }';
+    assert.deepEqual(await codesOf(line), ['optimizer/unstable']);
+    assert.deepEqual(await codesOf(`${line} // allow optimizer/unstable`), []);
+    assert.deepEqual(
+      CAUSE_CODES.filter((code) => !DIAGNOSTIC_CODES.includes(code)),
+      [],
+    );
+  });
+
+  it('does not yield to the warning of another method or experiment', async () => {
+    const text = `${ROOT}optimizer up {\n  x += 0.1 * gradient\n}
+      experiment e {\n  train quadratic([1]) with method for 20 steps\n  vary method = [up, root]\n}
+      experiment f { train quadratic([1]) with sgd(3) for 100 steps }`;
+    assert.deepEqual(await codesOf(text), ['train/trial', 'method/ascent', 'optimizer/unstable']);
+  });
+
+  it('can be silenced, and the comment is needed without a trial too', async () => {
+    const text = `${ROOT.replace('))', ')) // allow train/trial')}experiment e { train quadratic([1]) with root for 20 steps }`;
+    assert.deepEqual(await codesOf(text), []);
+    assert.deepEqual((await analyze(text)).issues, []);
+  });
+
+  it('is not repeated after an edit of a comment, a title or another experiment', async () => {
+    const tried: string[] = [];
+    const trial: TryTraining = async ({ name }) => {
+      tried.push(name);
+      return [];
+    };
+    const line = (name: string, rate: number) =>
+      `experiment ${name} { train quadratic([1]) with sgd(${rate}) for 9 steps }\n`;
+    await analyze(line('a', 0.123) + line('b', 0.234), trial);
+    await analyze(`// note\n${line('a "Title"', 0.123)}${line('b', 0.345)}`, trial);
+    assert.deepEqual(tried, ['a', 'b', 'b']);
+  });
+});
