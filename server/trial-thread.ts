@@ -16,15 +16,15 @@ interface Order {
   readonly cancelled: Int32Array;
 }
 
-/** ms that a cancelled trial has to stop before its thread is terminated. Only bodies read the flag. */
-const PATIENCE = 500;
+/** ms that a cancelled trial has to stop before its thread is terminated. A new thread costs more than the rest of a run. */
+const PATIENCE = 5_000;
 /** ms without work, after which the thread ends and returns its memory. */
 const REST = 30_000;
 /** A trial that needs more ends its thread. */
 const HEAP = { maxYoungGenerationSizeMb: 4, maxOldGenerationSizeMb: 256 };
 
 /** `path` is the script of the server, which calls `answerTrials` in this thread. Trials must not overlap. */
-export function createTrialThread(path: string): TryTraining {
+export function createTrialThread(path: string, patience = PATIENCE): TryTraining {
   let thread: Worker | undefined;
   let settle: ((failures: readonly TrialFailure[]) => void) | undefined;
   let rest: ReturnType<typeof setTimeout> | undefined;
@@ -59,17 +59,17 @@ export function createTrialThread(path: string): TryTraining {
     thread ??= start();
     const worker = thread;
     const cancelled = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-    let patience: ReturnType<typeof setTimeout> | undefined;
+    let deadline: ReturnType<typeof setTimeout> | undefined;
     const listener = token.onCancellationRequested(() => {
       Atomics.store(cancelled, 0, 1);
-      patience = setTimeout(end, PATIENCE, worker).unref();
+      deadline = setTimeout(end, patience, worker).unref();
     });
     const failures = await new Promise<readonly TrialFailure[]>((resolve) => {
       settle = resolve;
       worker.postMessage({ experiment, cancelled } satisfies Order);
     });
     listener.dispose();
-    clearTimeout(patience);
+    clearTimeout(deadline);
     rest = setTimeout(end, REST, worker).unref();
     return failures;
   };

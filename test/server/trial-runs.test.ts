@@ -71,7 +71,7 @@ describe('the thread for trial runs', () => {
             script,
             `const { parentPort } = require('node:worker_threads'); parentPort.on('message', () => { ${answer} });`,
           );
-        const [plan, tryTraining] = [await anyExperimentOf(FAILING), createTrialThread(script)];
+        const [plan, tryTraining] = [await anyExperimentOf(FAILING), createTrialThread(script, 0)];
         const source = new Cancellation.CancellationTokenSource();
         onOrder(statement);
         const broken = tryTraining(plan, builtinCatalog, source.token);

@@ -162,6 +162,8 @@ describe('typing with completion', () => {
       await page.keyboard.insertText(typed.slice(0, -3).join('\n'));
       await page.keyboard.press('Enter');
       await typeLines(typed.slice(-3));
+      // The editor may have closed braces of the inserted text.
+      await createPerson(page).press('Control+Shift+End', 'Delete');
       await page.locator('.squiggly-error').waitFor({ state: 'hidden' });
       await page.keyboard.type('experiment f { train quadratic([1]) with sgd(1e-12) for 20 steps }');
       await page.locator('.squiggly-error').waitFor({ state: 'hidden' });
