@@ -1,8 +1,6 @@
 /** What stands around the first chart in a panel beside the editor, in a window of 1366 x 768. */
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
-import { createReport } from '../../runtime/report/create-report.ts';
-import { runOf } from '../runtime/report/report-of.ts';
 import { openPlainPanel, type PlainPanel } from './harness/plain-panel.ts';
 import { readPlots } from './harness/read-panel.ts';
 
@@ -45,14 +43,15 @@ describe('the first screen', () => {
   });
 
   it('keeps the plot in its place from the first result to the last', async () => {
-    const lines = ['train softmaxRegression(iris, batch: b) with m for 40 steps', 'vary m = [sgd(0.01), adam(9)]'];
-    const view = await host.viewOf(
-      `experiment e {\n${lines.join('\n')}\nvary b = [8, 16]\nrepeat 2\nexpect loss < 0 }`,
-    );
-    const { experiment, records } = await runOf(...lines, 'vary b = [8, 16]', 'repeat 2', 'expect loss < 0');
+    const view = await host.viewOf(`experiment e {
+      train softmaxRegression(iris, batch: b) with m for 40 steps
+      vary m = [sgd(0.01), adam(9)]
+      vary b = [8, 16]
+      expect loss < 0
+    }`);
     const tops = new Set<number>();
-    for (let n = 2; n < records.length; n++) {
-      await host.show({ ...view, state: 'running', report: createReport(experiment, records.slice(0, n)) });
+    for (const report of host.reportsSoFar()) {
+      await host.show({ ...view, state: 'running', report });
       tops.add((await boxOf('.plot')).y);
     }
     assert.equal(tops.size, 1, String([...tops]));

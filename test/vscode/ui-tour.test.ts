@@ -76,7 +76,7 @@ describe('tasks of new users', () => {
     await person.press('F5');
     await done();
     await panel.getByText('halvingDoubling is fastest up to').waitFor();
-    assert.equal(await panel.locator('.answer-table .legend-item').count(), 3);
+    assert.equal(await panel.locator('.answer-table .legend-item:visible').count(), 3);
     assert.ok(person.nKeys() <= KEYS_TO_A_CHART, `${person.nKeys()} keys`);
   });
 

@@ -26,6 +26,7 @@ import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { searchInThread } from '../../../runtime/operations/search/search-in-thread.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { exportersFor } from '../../../runtime/plugins/exporters.ts';
+import { createReport } from '../../../runtime/report/create-report.ts';
 import { writtenChoice } from '../../../runtime/report/default-charts/chart-line.ts';
 import { writeTo } from '../../language/editor/write/write-to.ts';
 import { sweepHere } from '../../runtime/operations/explain/sweep-here.ts';
@@ -112,6 +113,13 @@ export function createPlainExtension(post: (message: ToPanel) => void) {
     /** The errors of the text after the panel has written to it. */
     errors: () => errors,
     formats: () => exportersFor(latest().report).map(({ name }) => name),
+
+    /** The reports of the last run after each of its records, from the first result to the last but one. */
+    reportsSoFar(): readonly ExperimentReport[] {
+      const { experiment, records } = latest();
+      const all = records.split('\n').flatMap((line) => (line ? JSON.parse(line) : []));
+      return all.slice(2).map((_, i) => createReport(experiment, all.slice(0, i + 2)));
+    },
 
     /** Returns the view of the finished run, without showing it. */
     async run(source: string, { file = 'study.syncline', experiment }: RunOptions = {}): Promise<ResultsView> {

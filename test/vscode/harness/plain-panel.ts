@@ -40,6 +40,7 @@ export interface PlainPanel extends PanelHost {
   run(text: string, options?: RunOptions): Promise<void>;
   /** Runs it without showing it. */
   viewOf(text: string): Promise<ResultsView>;
+  reportsSoFar: ReturnType<typeof createPlainExtension>['reportsSoFar'];
   runFile(file: string, experiment?: string): Promise<void>;
   /** Draws a view that differs from the current one, such as a stored report. */
   show(view: ResultsView): Promise<void>;
@@ -121,6 +122,7 @@ export async function openPlainPanel(size = IN_LARGE_WINDOW): Promise<PlainPanel
     show,
     run,
     viewOf: extension.run,
+    reportsSoFar: extension.reportsSoFar,
     runFile: (file, experiment) => run(readFileSync(file, 'utf8'), { file, experiment }),
     async save(button: Locator, format, width) {
       const { chart } = await messageAfter('saveChart', () => press(button));
