@@ -95,7 +95,7 @@ const notesFold = createFold('Notes', folds, notes.element);
 const parts = [claims.element, failures.element];
 const findings = element('div', { class: 'findings' }, ...parts);
 const overview = element('div', { class: 'overview' }, charts.element, findings);
-const sections = [overview, searches.element, notesFold.element, table.element, charts.ownMetrics];
+const sections = [underAnswer, overview, searches.element, notesFold.element, table.element, charts.ownMetrics];
 document.body.append(header.element, element('main', {}, ...sections));
 
 /** The view on the screen. Parts of the next view that are the same objects are not drawn again. */
@@ -190,7 +190,7 @@ function show(view: ResultsView): void {
     nCharts = charts.show(marked(view), lead);
   keyedTable = nextTable;
   claims.show(view.report?.expectations ?? [], view.state !== 'running');
-  charts.setBelowFirst(underAnswer, [unfinished.element]);
+  charts.setBelowFirst([unfinished.element]);
   plotPlace.update(isRunning);
   searches.show(view.report, view.state === 'running');
   if (view.report) failures.show(view.report);

@@ -21,7 +21,7 @@ describe('the curves of a sweep', () => {
   });
 
   it('has the other metrics below the first chart, which follow its legend', async () => {
-    const small = host.panel.locator('.charts > .chart ~ .other-curves');
+    const small = host.panel.locator('.charts > .chart + .other-curves');
     assert.deepEqual(
       await host.panel
         .locator('.answer-table tbody th')

@@ -21,8 +21,8 @@ export interface Charts {
   readonly searchProgress: HTMLElement;
   /** Contains the default charts of the `measure` lines of bodies. */
   readonly ownMetrics: HTMLElement;
-  /** Puts the visible parts below the first chart, after `anchor`. */
-  setBelowFirst(anchor: HTMLElement, parts: readonly HTMLElement[]): void;
+  /** Puts the visible parts below the first chart. */
+  setBelowFirst(parts: readonly HTMLElement[]): void;
   /** Returns the number of charts. */
   show(view: ResultsView, lead: Lead): number;
   /** The first chart on the screen, below which a point of the table opens. */
@@ -134,9 +134,9 @@ export function createCharts({
     element: root,
     searchProgress,
     ownMetrics,
-    setBelowFirst(anchor, parts) {
+    setBelowFirst(parts) {
       for (const part of parts) if (part.hidden) part.remove();
-      arrange(root, ordered.toSpliced(1, 0, anchor, ...parts.filter(({ hidden }) => !hidden)));
+      arrange(root, ordered.toSpliced(1, 0, ...parts.filter(({ hidden }) => !hidden)));
     },
     leading: () => leading && { element: leading.element, chart: leading.shown() },
     show(view, lead) {
