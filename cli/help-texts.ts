@@ -88,7 +88,7 @@ Examples:
   $ syncline run examples/getting-started.syncline --set 'size=1 KiB .. 1 MiB by *4'
   $ syncline run examples/multitree.syncline --quick --out results
   $ syncline run examples/getting-started.syncline --shard 0/2 --out results
-  $ syncline run mine.syncline --continue results
+  $ syncline run mine.syncline study --tune
   $ syncline run examples/multitree.syncline --format json | jq .rows
   $ generate-experiment | syncline run - --format csv`;
 

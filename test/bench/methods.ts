@@ -11,7 +11,7 @@ import { IS_RELEASE } from './released-build.ts';
 import { reportCost } from './rows.ts';
 
 /** The goal of each study in `methods/`, as a multiple of NumPy's time. */
-const GOALS = { manifold: 3, feedback: 3, svgd: 3, gossip: 1.5, features: 2, ebm: 2, bgmd: 1.5 };
+const GOALS = { manifold: 3, feedback: 3, svgd: 3, gossip: 1.5, features: 2, ebm: 2, bgmd: 1.5, tune: 1.5 };
 const PEERS = 'methods/peers.py';
 
 const pattern = new RegExp(process.argv[2] ?? '');

@@ -83,7 +83,7 @@ export const DIFFERENCES: readonly Difference[] = [
       ...['problem.local', 'local.count', 'local.measure', 'local.samples', 'local.select', 'local.validate'],
       ...['local.epochsPerGradient', 'facts.batchesPerEpoch', 'facts.selectsSamples', 'problem.batchLoss'],
     ],
-    probe: `${PLAIN}\nminimize validationLoss`,
+    probe: `${PLAIN}\nlet error = validationLoss`,
     message: /the problem of a plugin needs `local.validate`/,
   },
   {

@@ -31,6 +31,9 @@ export function trialsPerSearch({ search, axes }: Pick<Experiment, 'search' | 'a
 /** Seeds that measure the best point again, and each point of a front. A small budget gets as many as it has runs. */
 const FRESH_SEEDS = { best: 10, front: 5, fewest: 4 };
 
+/** With one goal: the best point, and those that are measured in turn while a fresh seed fails. */
+export const MAX_FRESH_POINTS = 3;
+
 /** Number of runs outside the budget for each point of the answer of a search. Only trainings depend on a seed. */
 export function countFreshSeeds({ search, run, repeat }: Pick<Experiment, 'search' | 'run' | 'repeat'>): number {
   if (!search || search.isQuick || !operationOf(run).isRandom) return 0;

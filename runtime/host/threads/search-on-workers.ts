@@ -106,9 +106,9 @@ export async function* searchOnWorkers(
     }
   };
   const recordOf = async (run: StartedRun, isSecond = false): Promise<RunRecordOfPoint> => {
-    const { axes, repeat, limit } = run;
+    const { axes, repeat, limit, isTrial } = run;
     try {
-      const asked: AskedTrial = { trial: { axes, repeat, limit }, ...pool.cutOff() };
+      const asked: AskedTrial = { trial: { axes, repeat, limit, isTrial }, ...pool.cutOff() };
       return (await pool.threads.run(asked)) as RunRecordOfPoint;
     } catch (error) {
       const failure = pool.failureOf(error);

@@ -9,7 +9,7 @@ import type { AxisValue, EndRecord, HeaderRecord, Screening } from '../../api/ru
 import { toAxisValue } from '../../base/expr/axis-values.ts';
 import { createGrid } from '../../base/expr/grid.ts';
 import { groupAt } from '../../base/expr/row-at.ts';
-import { countFreshSeeds, trialsPerSearch, variedAxes } from '../../base/expr/searched-axes.ts';
+import { countFreshSeeds, MAX_FRESH_POINTS, trialsPerSearch, variedAxes } from '../../base/expr/searched-axes.ts';
 import { judgeTrial } from '../../report/search/judge-trial.ts';
 import { type SearchedSpace, searchedSpace } from '../../report/search/searched-space.ts';
 import { triedPoints } from '../../report/search/trials.ts';
@@ -34,6 +34,8 @@ export interface AskedRun {
   readonly axes: readonly AxisGroup[];
   readonly repeat: number;
   readonly limit?: TrialLimit;
+  /** Whether further runs measure the point again if it wins. */
+  readonly isTrial?: boolean;
 }
 
 export interface StartedRun extends AskedRun {
@@ -128,7 +130,7 @@ export function createExperimentSearch(
   const nRuns = 'runs' in budget ? Math.min(budget.runs, nTrials * nRepeats) : nTrials * nRepeats;
   const nFreshSeeds = countFreshSeeds(experiment);
   /** Positions among the records for each search. */
-  const nPlaces = nRuns + nFreshSeeds * (experiment.search?.goals.length === 1 ? 1 : nTrials);
+  const nPlaces = nRuns + nFreshSeeds * (experiment.search?.goals.length === 1 ? MAX_FRESH_POINTS : nTrials);
   const ofAll = searchedSpace(experiment);
   let nSucceeded = 0;
   let nFailed = 0;
@@ -153,6 +155,7 @@ export function createExperimentSearch(
       axes: axes.map((group) => groupAt(group, own)),
       repeat: run.repeat,
       limit: run.limit,
+      isTrial: nFreshSeeds > 0,
       order: combination * nPlaces + state.nStarted++,
       finish: (finished) => {
         const record = { ...finished, point: combination * nTrials + run.trial, axes: own };

@@ -11,7 +11,7 @@ import { withLimit } from './limit-runs.ts';
 /** The record of a run, without its place in the search. */
 export function recordOf(
   experiment: Experiment,
-  { axes, repeat, limit }: AskedRun,
+  { axes, repeat, limit, isTrial }: AskedRun,
   catalog: Catalog,
   options: ExperimentRunOptions,
 ): RunRecordOfPoint {
@@ -27,7 +27,7 @@ export function recordOf(
       const stopped = limit && find(limitedId(id, limit), point);
       return stopped ? { ...stopped, id } : find(id, point);
     });
-  const record = createExperimentRun(trial, catalog, { ...options, runPoint, finishedRecord }).recordAt(repeat);
+  const record = createExperimentRun(trial, catalog, { ...options, isTrial, runPoint, finishedRecord }).recordAt(repeat);
   return record.type === 'summary' && record.isStopped ? { ...record, id: limitedId(record.id, limit) } : record;
 }
 

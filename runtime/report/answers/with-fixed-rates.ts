@@ -2,22 +2,20 @@
 import type { Experiment } from '../../api/plan.ts';
 import type { ExperimentReport } from '../../api/report.ts';
 import { composeAnswer, sentencesOf } from '../../base/notes/answer.ts';
-import { andList } from '../../base/text/and-list.ts';
 import { caveatText } from '../comparison/sentences/phrases.ts';
-import { fixedRatesOf, tuningLines } from '../tuned/fixed-rates.ts';
+import { fixedRatesOf } from '../tuned/fixed-rates.ts';
 
 export function withFixedRates(report: ExperimentReport, experiment: Experiment): ExperimentReport {
   const fixed = fixedRatesOf(experiment);
   const [verdict, ...others] = sentencesOf(report.answer);
   if (!fixed || !verdict) return report;
   if (fixed.obstacle) return { ...report, fixedRates: { canTune: false, advice: fixed.obstacle } };
-  const lines = andList(tuningLines(fixed, 'lr', experiment.repeat).map((line) => `\`${line}\``));
   const caveat = caveatText(report.comparison?.criteria[0].caveat);
   const ending = verdict.text.endsWith(`${caveat}.`) ? `${caveat}.` : '.';
   const text = `${verdict.text.slice(0, -ending.length)}, at these learning rates${ending}`;
   return {
     ...report,
     answer: composeAnswer([{ ...verdict, text }, ...others], report.answer),
-    fixedRates: { canTune: true, advice: `To tune each method, write \`lr\` for its learning rate, and add ${lines}.` },
+    fixedRates: { canTune: true, advice: `To tune each method, use \`syncline run FILE ${experiment.name} --tune\`.` },
   };
 }

@@ -20,7 +20,8 @@ export function representativeOf(experiment: Experiment, ranked: readonly Ranked
   const [best] = ranked;
   if (!best || !isOperation('train', experiment.run) || experiment.run.stop.form !== 'until') return best;
   if (isValid(best) && !experiment.run.stop.every) return best;
-  const all = ranked.map(({ records }) => resultsOfTrial(experiment, ...records));
+  const kept = ranked.filter(({ isDropped }) => !isDropped);
+  const all = kept.map(({ records }) => resultsOfTrial(experiment, ...records));
   const { quantities } = all[0];
   if (isValid(best)) {
     const goal = quantities.metricOf(experiment.search!.goals[0].expr);

@@ -42,8 +42,23 @@ export function triedPoints(experiment: Experiment, records: readonly RunRecord[
         records: own.filter(({ isFresh }) => !isFresh).sort((a, b) => a.repeat - b.repeat),
         fresh: own.filter(({ isFresh }) => isFresh).sort((a, b) => a.repeat - b.repeat),
       }))
-      .filter((trial) => trial.records.length > 0),
+      .filter((trial) => trial.records.length > 0)
+      .map(withFullCurves),
   );
 }
 
 export const isStopped = (record: TrialRecord): boolean => record.type === 'summary' && record.isStopped === true;
+
+const resultOf = (record: TrialRecord): string =>
+  JSON.stringify(record.type === 'summary' ? record.metrics : record.message);
+
+/** Whether a run with another seed has the results of the trial, which therefore do not depend on the seed. */
+export const repeatsTrial = ({ records }: Pick<TriedPoint, 'records'>, record: TrialRecord): boolean =>
+  records.every((own) => resultOf(own) === resultOf(record));
+
+/** Trials store coarse curves. A best trial that does not depend on the seed takes the full one of its only fresh run. */
+function withFullCurves(trial: TriedPoint): TriedPoint {
+  const [only, ...others] = trial.fresh;
+  if (only?.type !== 'summary' || !only.course || others.length > 0 || !repeatsTrial(trial, only)) return trial;
+  return { ...trial, records: trial.records.map((record) => ({ ...record, course: only.course })) };
+}

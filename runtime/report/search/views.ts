@@ -106,7 +106,7 @@ function chosenBy(
   });
 }
 
-function searchedTexts(experiment: Experiment, values: TriedPoint['axes']): Readonly<Record<string, string>> {
+export function searchedTexts(experiment: Experiment, values: TriedPoint['axes']): Readonly<Record<string, string>> {
   const used = searchedAxes(experiment).flatMap(({ axes }) => axes.filter(({ name }) => values[name] !== undefined));
   return Object.fromEntries(used.map((axis) => [axis.name, printOnAxis(values[axis.name], axis)]));
 }

@@ -247,7 +247,37 @@ def ebm() -> float:
     return out
 
 
-STUDIES = {study.__name__: study for study in (manifold, feedback, svgd, gossip, features, ebm, bgmd)}
+def tune() -> Metrics:
+    X, Y, T, t = load(5)
+    X, T = biased(X), biased(T)
+
+    def momentum() -> Map:
+        buffer = np.zeros((31, 5))
+
+        def step(g: Array) -> Array:
+            buffer[:] = 0.9 * buffer + g
+            return buffer
+
+        return step
+
+    def final_loss(rule: Callable[[], Map], lr: float) -> float:
+        W, step = np.zeros((31, 5)), rule()
+        for s in range(1, 301):
+            i = r.integers(len(X), size=32)
+            W -= lr * step(X[i].T @ (softmax(X[i] @ W) - Y[i]) / 32)
+            if s % 15 == 0:
+                out = evaluate(lambda A: A @ W, X, Y, T, t)
+        return out[0]
+
+    rates = np.logspace(-4, 2, 13)
+    means = []
+    for rule in (lambda: lambda g: g), momentum, adam:
+        best = rates[np.nanargmin([final_loss(rule, lr) for lr in rates])]
+        means.append(float(np.mean([final_loss(rule, best) for _ in range(10)])))
+    return tuple(means)
+
+
+STUDIES = {study.__name__: study for study in (manifold, feedback, svgd, gossip, features, ebm, bgmd, tune)}
 
 os.chdir(sys.argv[1])
 if sys.argv[2] == "data":

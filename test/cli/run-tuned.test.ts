@@ -1,0 +1,39 @@
+/** `syncline run --tune` beside the button **Tune each method**. */
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { tune } from '../driver/changes/tuning-harness.ts';
+import { inFolder } from './call-cli.ts';
+
+const STUDY = `optimizer plain = sgd(lr: 0.1)
+optimizer heavy = momentum(0.1, 0.5)
+experiment e {
+  train quadratic([1, 2], noise: 0.1) with m for 5 steps
+  vary m = [plain, heavy]
+}
+`;
+
+describe('syncline run --tune', () => {
+  it('is the advice of a comparison, changes no file, and gives the report of the button and of its printed text', () =>
+    inFolder({ 'a.syncline': STUDY }, async ({ call, path }) => {
+      assert.match((await call(['run', 'a.syncline'])).stdout, /syncline run FILE e --tune/);
+      const { code, stdout, stderr } = await call(['run', 'a.syncline', 'e', '--tune', '--format', 'json']);
+      assert.equal(code, 0, stderr);
+      assert.equal(readFileSync(`${path}/a.syncline`, 'utf8'), STUDY);
+      assert.match(stdout, /After tuning/);
+      const printed = /^experiment eTuned .*?^}/ms.exec(stderr)?.[0];
+      for (const text of [`${STUDY}${printed}`, (await tune(STUDY)).edited]) {
+        writeFileSync(`${path}/a.syncline`, text);
+        assert.equal((await call(['run', 'a.syncline', 'eTuned', '--format', 'json'])).stdout, stdout);
+      }
+    }));
+
+  it('gives the reason of the button if tuning cannot work', () => {
+    const text = `optimizer fixed { x = x - gradient / 10 }\n${STUDY.replace('heavy]', 'heavy, fixed]')}`;
+    return inFolder({ 'a.syncline': text }, async ({ call }) => {
+      const { code, stdout, stderr } = await call(['run', 'a.syncline', '--tune']);
+      assert.deepEqual([code, stdout], [2, '']);
+      assert.ok(stderr.includes((await tune(text)).note), stderr);
+      assert.match(stderr, /`fixed` has no parameter for its learning rate/);
+    });
+  });
+});
