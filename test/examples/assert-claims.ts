@@ -8,13 +8,20 @@ import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { searchInThread } from '../../runtime/operations/search/search-in-thread.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
 
-export function assertClaims({ plan }: PlannedFile, catalog: Catalog): readonly ExperimentReport[] {
+export function assertClaims(planned: PlannedFile, catalog: Catalog): readonly ExperimentReport[] {
+  const reports = assertRuns(planned, catalog);
+  for (const { expectations } of reports) assert.ok(expectations.length > 0);
+  return reports;
+}
+
+/** The same for a file whose experiments need not have claims. */
+export function assertRuns({ plan }: PlannedFile, catalog: Catalog): readonly ExperimentReport[] {
   return plan.experiments.map((experiment) => {
     const run = experiment.search ? searchInThread : runExperiment;
     const records = [...run(experiment, catalog)];
     const report = createReport(experiment, records);
     assert.deepEqual(report.failures, []);
-    assert.ok(report.rows.length > 0 && report.expectations.length > 0);
+    assert.ok(report.rows.length > 0);
     for (const { text, passed, measured, unit, detail } of report.expectations) {
       const figure = measured === null ? 'nothing' : formatQuantity(measured, unit);
       assert.ok(passed, `${experiment.name}: ${text}: measured ${figure} ${detail}`);
