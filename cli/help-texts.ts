@@ -237,7 +237,7 @@ Examples:
   $ syncline list --format json | jq -r '.[].name'`;
 
 const DESCRIBE = `
-Prints the same text as the editor's hover: signature, parameters, cost, validation, examples and sources.
+Prints the page of the reference: an example, the signature, parameters, cost, validation and sources. The editor's hover is a summary of it.
 
 Formats:
   text      for a terminal

@@ -1,4 +1,5 @@
 /** Runs a command and returns its exit code. Usage errors are printed as a sentence. */
+import { SHORT_HELP } from './help-details.ts';
 import { CommanderError } from 'commander';
 import { type Environment, type ExitCode, TryAgainError, UsageError } from '../driver/environment.ts';
 import { failureOf, isOfSystem } from '../driver/system-errors.ts';
@@ -11,9 +12,10 @@ export const runCli = (args: readonly string[], environment: Environment): Promi
 
 async function runCommand(args: readonly string[], environment: Environment): Promise<ExitCode> {
   let code: ExitCode = 0;
-  const program = createProgram(environment, (exitCode) => {
+  const done = (exitCode: ExitCode): void => {
     code = exitCode;
-  });
+  };
+  const program = createProgram(environment, done, args.includes('-h') ? SHORT_HELP : undefined);
   try {
     await program.parseAsync(args, { from: 'user' });
     return code;

@@ -1,7 +1,7 @@
 /** Finds reference pages by name, or by `category/name` if several categories have the name. */
 
 import { UsageError } from '../../driver/environment.ts';
-import { entriesNamed } from '../../language/docs/entries-named.ts';
+import { entriesNamed, parameterEntries } from '../../language/docs/entries-named.ts';
 import type { Entry } from '../../language/docs/reference-entries.ts';
 import { orList } from '../../language/semantics/issues.ts';
 import { nearest } from '../../language/semantics/names/nearest.ts';
@@ -20,7 +20,7 @@ export function findEntries(wanted: string, entries: readonly Entry[]): readonly
   if (found.length > 0) return found;
   const near = nearest(
     name,
-    among.map((entry) => entry.name),
+    [...new Set([...among, ...(category ? [] : parameterEntries(among, () => true))].map((entry) => entry.name))],
   );
   const hint = near.length > 0 ? `; did you mean ${orList(near)}?` : '; `syncline list` shows all names';
   throw new UsageError(`there is no ${category ?? 'kind, parameter, metric, function or keyword'} \`${name}\`${hint}`);

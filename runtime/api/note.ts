@@ -16,9 +16,6 @@ export interface Note {
   readonly statements?: readonly Statement[];
 }
 
-/** The code of notes on work that takes no simulated time. Their value `work` is a `TimedWork`. */
-export const FREE_WORK = 'training/free-work';
-
 /** Plain text is a warning that no code inspects. */
 export type NoteOrText = Note | string;
 

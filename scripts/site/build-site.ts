@@ -4,6 +4,7 @@
  * for the root of a host.
  */
 
+import { withoutChartLinks } from '../docs/example-charts.ts';
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -80,7 +81,8 @@ process.exit();
 
 async function prepared(page: string): Promise<string> {
   const isStart = page === 'README.md';
-  const source = read(page);
+  // The site draws its own charts.
+  const source = withoutChartLinks(read(page));
   const pieces = piecesOf(source);
   for (const { piece, text } of examplesOf(source))
     pieces[piece] += await resultOf({ text, withOneChart: isStart, hash: await hashOfText(text) }, site);

@@ -66,6 +66,7 @@ describe('syncline __complete', () => {
       '--all',
       '--out',
       '--force',
+      '--tune',
       '--continue',
       '--shard',
       '--plugin',

@@ -4,6 +4,16 @@ import { inFolder } from './call-cli.ts';
 import { ERROR, RINGS } from './sample-files.ts';
 
 describe('syncline', () => {
+  it('prints a short help for -h, wraps its paragraphs, and lists templates and plugins apart', () =>
+    inFolder({}, async ({ call }) => {
+      const [short, long] = [await call(['new', '-h']), await call(['new', '--help'])].map(({ stdout }) => stdout);
+      assert.doesNotMatch(short, /Examples:/);
+      assert.ok(long.startsWith(short.slice(0, short.lastIndexOf('\n\n'))));
+      assert.ok(long.split('\n').every((line) => line.length <= 100), long);
+      assert.match(short, /a template: compare-allreduces,.*\n +for a plugin, a category: topology,/s);
+      assert.match((await call(['describe', 'straggler'])).stderr, /did you mean `stragglers`/);
+    }));
+
   it('prints help and version', () =>
     inFolder({}, async ({ call }) => {
       const help = await call(['--help']);

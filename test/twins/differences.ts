@@ -99,7 +99,7 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'The plugin does not compute the smoothness of its loss.',
     fields: ['facts.computesSmoothness', 'problem.smoothness'],
     probe: 'train PROBLEM with inverseSmoothness for 20 steps',
-    message: /error.*smoothness/,
+    message: /`smoothness` needs a linear model, a quadratic or a written loss/,
   },
 ];
 

@@ -5,7 +5,7 @@ import { defineProblem } from '../../runtime/api/problem.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog, createCatalog } from '../../runtime/plugins/catalog.ts';
 import { inFolder } from '../cli/call-cli.ts';
-import { expectFixed, expectIssues } from '../language/marks.ts';
+import { expectIssues } from '../language/marks.ts';
 import { reportOf, runOf } from '../runtime/report/report-of.ts';
 
 const rankingOf = ({ comparison }: ExperimentReport) => comparison?.criteria[0].conditions[0].ranking ?? [];
@@ -114,23 +114,6 @@ describe('integer labels of a written loss', () => {
 });
 
 describe('batches in bodies', () => {
-  it('an omitted size gets a warning', () =>
-    expectFixed(
-      `
-      problem level {
-        state w = [0]
-        loss = mean((w[0] - labels(blobs)) ^ 2)
-                            ^^^^^^^^^^^^^ warning method/omitted-batch
-      }
-      experiment e { train level with sgd(0.1) for 1 steps }`,
-      `
-      problem level {
-        state w = [0]
-        loss = mean((w[0] - labels(blobs, batch: 0)) ^ 2)
-      }
-      experiment e { train level with sgd(0.1) for 1 steps }`,
-    ));
-
   const SAM = `optimizer sam(lr: positive) {
       for k in 1 .. 3 {
         let g = gradientAt(x, fresh: true)

@@ -1,6 +1,6 @@
 /** Warns if an answer compares times, of which only some include compressing or aggregating. */
 import type { ReportComparison } from '../../api/comparison.ts';
-import { FREE_WORK, type Note } from '../../api/note.ts';
+import type { Note } from '../../api/note.ts';
 import type { ExperimentReport } from '../../api/report.ts';
 import { TIMED_WORK, type TimedWork } from '../../api/training.ts';
 import { withSentences } from '../../base/notes/answer.ts';
@@ -9,6 +9,8 @@ import { andList } from '../../base/text/and-list.ts';
 import { type FinishedPoint, isAt } from '../results/finished-points.ts';
 import { quoted } from './words.ts';
 
+/** The notes of runs on work that takes no simulated time. Their value `work` is a `TimedWork`. */
+const FREE_WORK = 'training/free-work';
 const MAX_NAMED = 3;
 
 /** The warning replaces the note of the runs. */
