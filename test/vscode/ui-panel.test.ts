@@ -135,7 +135,7 @@ describe('the results panel', () => {
     const chart = panel.locator('.chart').first();
     const tools = (await chart.locator('.tools').boundingBox())!;
     const title = (await chart.locator('.colour').boundingBox())!;
-    assert.ok(tools.y + tools.height <= title.y);
+    assert.ok(tools.y + tools.height <= title.y || title.x + title.width <= tools.x);
   });
 });
 

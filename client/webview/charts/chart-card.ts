@@ -62,6 +62,11 @@ export function createChartCard(
 
 /** The title of a default plot names its axes. Among further charts, it also tells default curves from each other. */
 function repeatsAxes(chart: ChartModel, isLeading: boolean): boolean {
+  const { title, x, y } = chart;
+  // A `chart` line without a title gets one from its axes.
+  const ofAxes =
+    chart.kind === 'heatmap' ? `${chart.value.label} over ${x.label} and ${y.label}` : `${y.label} over ${x.label}`;
+  if (isLeading && !chart.facets && [ofAxes, `${ofAxes} (unfinished)`].includes(title)) return true;
   if (chart.kind === 'heatmap' || !chart.isDefault || chart.isStacked || chart.facets || chart.networks) return false;
   if (isLeading) return chart.unfinished !== 'all';
   return isCurveChart(chart) && chart.series.every(({ name, role }) => role || name === chart.y.label);

@@ -35,7 +35,7 @@ export function seriesConfiguration(model: SeriesChartModel, drawing: Drawing): 
     const data = drawn.map((point) => placed(point, model));
     const common = { label: series.name, hidden: series.isHidden === true, data };
     return style.hatch === undefined
-      ? { ...common, ...points({ ...series, points: drawn }, style, model, theme, nAbove[index]) }
+      ? { ...common, ...points({ ...series, points: drawn }, style, model, theme, series.isMuted ? 0 : nAbove[index]) }
       : { ...common, ...bars({ ...series, points: drawn }, style, model, drawing) };
   });
   return {

@@ -86,7 +86,9 @@ const MAX_MARKS = 9;
 /** The values of a sweep along a logarithmic axis, such as 4, 8, 16 and 32 ranks. */
 function marksOf({ kind, x, series, contours, draw }: SeriesChartModel): readonly AxisTick[] | undefined {
   if (x.scale !== 'log' || kind !== 'line' || contours || draw === 'curves') return undefined;
-  const positions = series.flatMap(({ role, points }) => (role ? [] : points.map((point) => Number(point.x))));
+  const positions = series.flatMap(({ role, points }) =>
+    role === 'reference' ? [] : points.map((point) => Number(point.x)),
+  );
   const values = [...new Set(positions)].filter((value) => value > 0).sort((a, b) => a - b);
   if (values.length > MAX_MARKS) return undefined;
   return distinctLabels(values, commonUnit(x, values), 3).map((label, i) => ({ value: values[i], label }));

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { seriesConfiguration } from '../../../../client/webview/charts/series-configuration.ts';
 import type { Theme } from '../../../../client/webview/theme.ts';
 import type { SeriesChartModel } from '../../../../runtime/api/report.ts';
+import { axisTicks } from '../../../../runtime/base/units/axis-ticks.ts';
 import { drawnAxes } from '../../../../runtime/charts/drawing/drawn-axes.ts';
 
 const theme = { palette: ['#111111', '#222222'], fontSize: 13, fontFamily: 'sans-serif' } as unknown as Theme;
@@ -35,5 +36,27 @@ describe('the axes of a chart', () => {
     const series = [{ name: 'a', points: [{ x: 'ring', y: 3e-3 }] }];
     const { xs, y } = drawnAxes({ ...model, series, verticals: [], y: { label: 'time', unit: 's', scale: 'linear' } });
     assert.deepEqual([xs, y.title], [[], 'time [ms]']);
+  });
+});
+
+describe('a logarithmic axis with a few values', () => {
+  const ticksOf = (xs: readonly number[], nMost: number): readonly string[] => {
+    const { x } = drawnAxes({
+      kind: 'line',
+      title: '',
+      x: { label: 'n', unit: '', scale: 'log' },
+      y: { label: 'time', unit: 's', scale: 'linear' },
+      series: [{ name: 'time', points: xs.map((at) => ({ x: at, y: 1 })) }],
+    });
+    return axisTicks(x, xs[0], xs[xs.length - 1], nMost).map(({ label }) => label);
+  };
+
+  it('has its ticks at these values, or at every second one if there is little room', () => {
+    assert.deepEqual(ticksOf([4, 8, 16, 32, 64], 6), ['4', '8', '16', '32', '64']);
+    assert.deepEqual(ticksOf([4, 8, 16, 32, 64], 2), ['4', '16', '64']);
+  });
+
+  it('has round ticks if their labels would collide', () => {
+    assert.deepEqual(ticksOf([1, 99, 100], 3), ['1', '10', '100']);
   });
 });

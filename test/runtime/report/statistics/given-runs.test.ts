@@ -66,8 +66,8 @@ describe('the statistics of given runs', () => {
       ] as const;
       const { answer } = await withLosses(...losses);
       const { charts } = await withLosses(...losses, 'chart table(row: lr, value: loss)');
-      assert.equal(answer?.text.includes('do not differ clearly'), gap < 2.484);
-      assert.equal(answerOf(charts[0])?.includes('do not differ clearly'), gap < 2.484);
+      assert.equal(answer?.text.includes('no clear winner'), gap < 2.484);
+      assert.equal(answerOf(charts[0])?.includes('no clear winner'), gap < 2.484);
     }
   });
 
