@@ -50,8 +50,8 @@ describe('the verdict of trainings that take different times', () => {
     const report = await reportOf(...race('("quick", 0.1, 1 s), ("deep", 0.2, 4 s), ("idle", 0.001, 0.1 s)'));
     assert.equal(
       headlineOf(report).answer,
-      '`quick` reaches a loss of 0.0608 first, after 10 s; `deep` after 20 s; `idle` made less than half of the best improvement, at these rates. ' +
-        '`deep` ends with the lowest loss, 0.00576; `quick` has 0.0608.',
+      '`quick` reaches a loss of 0.0608 first: 10 s for `quick` and 20 s for `deep`; `idle` made less than half of the best improvement, at these learning rates. ' +
+        '`deep` ends with the lowest loss: 0.00576 for `deep` and 0.0608 for `quick`.',
     );
     assert.equal(summaryOf(report).finding, 'quick reaches a loss of 0.0608 first');
   });
@@ -59,7 +59,7 @@ describe('the verdict of trainings that take different times', () => {
   it('keeps the final values as a description if they have no other winner', async () => {
     const { answer } = await reportOf(...race('("a", 0.5, 1 s), ("b", 0.5, 2 s)'));
     const [first, second] = answer?.sentences ?? [];
-    assert.equal(first.text, '`a` reaches a loss of 4.77e-7 first, after 10 s; `b` after 20 s, at these rates.');
+    assert.equal(first.text, '`a` reaches a loss of 4.77e-7 first: 10 s for `a` and 20 s for `b`, at these learning rates.');
     assert.deepEqual(
       [second.code, second.role, second.data?.value],
       ['training/last-values', 'description', 0.5 ** 21],
@@ -70,7 +70,7 @@ describe('the verdict of trainings that take different times', () => {
     const close = (lr: number) => verdictOf(...race(`("a", 0.001, 1 s), ("b", ${lr}, 1.02 s)`, 'for 900 steps'));
     assert.match(
       await close(0.001),
-      /^`a` reaches a loss of 0.0826 first, within 900 s; `b` within 918 s, at these rates\.$/,
+      /^`a` reaches a loss of 0.0826 first: at most 900 s for `a` and at most 918 s for `b`, at these learning rates\.$/,
     );
     assert.match(
       await close(0.00101),
@@ -98,7 +98,7 @@ describe('a verdict', () => {
       'chart bar(x: rule, y: wallClock)',
     );
     assert.match(answerOf(charts[0]) ?? '', / \(one seed\)\.$/);
-    assert.equal(answerOf(charts[1]), '`sgd` is fastest: 5 s; `adam` needs 2 times as long.');
+    assert.equal(answerOf(charts[1]), '`sgd` is fastest: 5 s for `sgd` and 10 s for `adam`.');
   });
 
   it('has the code that its kind of chart had in version 0.8.0', async () => {
@@ -121,7 +121,7 @@ describe('a verdict', () => {
     const { charts, answer } = await reportOf(...lines, 'chart table(row: name, value: [steps, loss])');
     const { summary } = charts[0].kind === 'heatmap' ? charts[0] : assert.fail();
     assert.deepEqual([summary?.best, summary?.others?.[0].summary.best], ['none', 'lowest']);
-    assert.equal(answer?.text, '`a` ends with the lowest loss, 0.0608; `b` has 0.174, at these rates.');
+    assert.equal(answer?.text, '`a` ends with the lowest loss: 0.0608 for `a` and 0.174 for `b`, at these learning rates.');
   });
 
   it('of a single run has its first and last loss', async () => {
