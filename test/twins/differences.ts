@@ -22,7 +22,8 @@ const PLAIN = 'train PROBLEM with sgd(0.3) for 20 steps';
 export const DIFFERENCES: readonly Difference[] = [
   {
     twins: BOTH,
-    reason: 'A loss alone defines no constant prediction, so Explain has another margin too. A plugin can state its scores.',
+    reason:
+      'A loss alone defines no constant prediction, so Explain has another margin too. A plugin can state its scores.',
     observations: ['test sentence', 'caution on constants', 'recommended change'],
     probe: PLAIN,
     message: /the testLoss is [\d.]+; it is not compared with a constant/,

@@ -279,7 +279,7 @@ for (const [where, start] of [['page', openPlainPanel], ...HOSTS] as const) {
           earlier,
           before.map(([name, ...cells]) => [`earlier run: ${name}`, ...cells]),
         );
-        await host.panel.locator('.legend-item[data-name=ring]').first().click();
+        await host.panel.getByRole('button', { name: 'Series of ring' }).click();
         const legendOf = async (format: string) =>
           (await host.save(charts().first().locator('.tool[title^="Save"]'), format, 'One column')).match(
             />(ring|halvingDoubling|earlier run)<\/text>/g,

@@ -59,7 +59,10 @@ describe('the verdict of trainings that take different times', () => {
   it('keeps the final values as a description if they have no other winner', async () => {
     const { answer } = await reportOf(...race('("a", 0.5, 1 s), ("b", 0.5, 2 s)'));
     const [first, second] = answer?.sentences ?? [];
-    assert.equal(first.text, '`a` reaches a loss of 4.77e-7 first: 10 s for `a` and 20 s for `b`, at these learning rates.');
+    assert.equal(
+      first.text,
+      '`a` reaches a loss of 4.77e-7 first: 10 s for `a` and 20 s for `b`, at these learning rates.',
+    );
     assert.deepEqual(
       [second.code, second.role, second.data?.value],
       ['training/last-values', 'description', 0.5 ** 21],
@@ -74,7 +77,7 @@ describe('the verdict of trainings that take different times', () => {
     );
     assert.match(
       await close(0.00101),
-      /^`b` ends with the lowest loss, .*\. `a` finishes first, after 900 s; `b` after 918 s\.$/,
+      /^`b` ends with the lowest loss: .*\. `a` finishes first: 900 s for `a` and 918 s for `b`\.$/,
     );
   });
 });
@@ -121,7 +124,10 @@ describe('a verdict', () => {
     const { charts, answer } = await reportOf(...lines, 'chart table(row: name, value: [steps, loss])');
     const { summary } = charts[0].kind === 'heatmap' ? charts[0] : assert.fail();
     assert.deepEqual([summary?.best, summary?.others?.[0].summary.best], ['none', 'lowest']);
-    assert.equal(answer?.text, '`a` ends with the lowest loss: 0.0608 for `a` and 0.174 for `b`, at these learning rates.');
+    assert.equal(
+      answer?.text,
+      '`a` ends with the lowest loss: 0.0608 for `a` and 0.174 for `b`, at these learning rates.',
+    );
   });
 
   it('of a single run has its first and last loss', async () => {
