@@ -8,6 +8,14 @@ export const METRIC_NEEDS = {
   data: { what: 'a problem with a data set', hint: 'count steps instead' },
   validation: { what: 'validation samples', hint: 'hold some out with `prepared(data, validation: 20%)`' },
   classes: { what: 'labels that are classes', hint: 'read the loss instead' },
+  realLabels: {
+    what: 'real labels',
+    hint: 'with classes, plain SGD looks flat once its predictions are confident; compare `testAccuracy` instead',
+  },
+  jacobian: {
+    what: 'a problem that differentiates its predictions',
+    hint: 'use `twoLayerNetwork`, or compute the value with a `measure` line in a written problem',
+  },
   convexity: { what: 'a convex problem, or a known minimum', hint: 'read `loss` or `gradientNorm` instead' },
 } as const;
 

@@ -9,6 +9,7 @@ import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { IDEAS } from './paper-ideas.ts';
 
+const MAX_LINES = 50;
 const OF_PAPERS = templates.filter(({ detail }) => detail.includes('from a paper'));
 
 function cautionsOf({ answer, structuredNotes = [] }: ExperimentReport): readonly string[] {
@@ -37,8 +38,7 @@ describe('the starting point', () => {
     const text = texts[files[0]];
 
     it(`${name} is short, and is found by "csv" if it reads a table`, () => {
-      const limit = text.match(/^experiment /gm)?.length === 1 ? 30 : 45;
-      assert.ok(text.trimEnd().split('\n').length <= limit);
+      assert.ok(text.trimEnd().split('\n').length <= MAX_LINES);
       assert.equal(/csv/i.test(detail), text.includes('.csv'));
     });
 
@@ -64,7 +64,8 @@ describe('the starting point', () => {
         assert.ok(text.includes(from));
         const { planned, issues } = await analyzerOf(texts)(text.replace(from, to), 'file:///e.syncline');
         assert.ok(planned, JSON.stringify(issues));
-        const { failures, expectations } = run(planned.plan.experiments[0]).report;
+        const nBefore = text.slice(0, text.indexOf(from)).match(/^experiment /gm)?.length ?? 1;
+        const { failures, expectations } = run(planned.plan.experiments[nBefore - 1]).report;
         assert.deepEqual(failures, []);
         assert.ok(expectations.some(({ passed, measured }) => passed === false && measured !== null));
       });

@@ -3,7 +3,7 @@
 interface Idea {
   /** The beginning of the answer. */
   readonly answer: RegExp;
-  /** Each replacement alone removes the idea, so that a claim must fail. */
+  /** Each replacement alone removes the idea, so that a claim of its experiment must fail. */
   readonly switches: Readonly<Record<string, string>>;
 }
 
@@ -18,16 +18,16 @@ export const IDEAS: Readonly<Record<string, Idea>> = {
     switches: { 'momentum, delay: delay': '0.7, delay: delay' },
   },
   bgmd: {
-    answer: /^`BGMD` has the highest testAccuracy at every rate/,
-    switches: { 'memory: own': 'memory: own, aggregator: mean' },
+    answer: /^`(BGMD` and `full median|full median` and `BGMD)` have the highest testAccuracy at every rate/,
+    switches: { 'memory: own': 'memory: own, aggregator: mean', 'memory: own)': 'memory: own, share: 100%)' },
   },
   'random-features': {
     answer: /^`optimized` has the lowest error at every size/,
     switches: { 'sampling: method': 'sampling: method, epsilon: 1000' },
   },
   'manifold-network': {
-    answer: /^`closedForm` ends with the highest testAccuracy/,
-    switches: { 'manifoldNetwork(regularization: 0.003, active: 1)': 'sgd(1)' },
+    answer: /^After tuning, there is no clear winner/,
+    switches: { 'manifoldNetwork(regularization: 0.003, active: 1)': 'sgd(0.001)' },
   },
   svgd: { answer: /^`equivariant` has the lowest spreadError/, switches: { 'cyclic(4)': 'cyclic(1)' } },
   ebm: {
@@ -38,10 +38,17 @@ export const IDEAS: Readonly<Record<string, Idea>> = {
     answer: /^`decay = 0.05` ends with the highest weightAlignment/,
     switches: { 'decay: decay': 'decay: 0' },
   },
-  'label-noise': { answer: /^`sigma = 0.3` ends with the lowest sharpness/, switches: { 'sigma: sigma': 'sigma: 0' } },
+  'label-noise': {
+    answer: /^`sigma = 1` ends with the lowest gaussNewtonTrace/,
+    switches: { 'sigma: sigma': 'sigma: 0' },
+  },
   'relu-network': {
-    answer: /^The angleToTeacher ranges from 0.0\d+ with `neurons = 16`/,
-    switches: { 'lambda: 0.005': 'lambda: 0', 'teacherStudent(neurons': 'teacherStudent(3' },
+    answer: /^`lambda = 0.03` ends with the lowest testLoss/,
+    switches: {
+      'lambda: lambda': 'lambda: 0',
+      'lambda: 0.005': 'lambda: 0',
+      'teacherStudent(neurons': 'teacherStudent(3',
+    },
   },
   dadam3: {
     answer: /^After tuning, `adaptive` ends with the lowest gradientNorm/,

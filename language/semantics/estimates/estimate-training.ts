@@ -91,7 +91,7 @@ export function trainingSeconds(
   const { nWorkers } = team;
   const optimizer = validKindAt('optimizer', run.optimizer, scope, catalog);
   const ofOptimizer = optimizer?.descriptor.facts(optimizer.values);
-  const stepsPerUnit = ofEpochs ? stepsPerEpoch(facts, team) : 1;
+  const stepsPerUnit = ofEpochs ? stepsPerEpoch(facts, ofOptimizer, team) : 1;
   if (stepsPerUnit === undefined) return undefined;
   const most = Math.ceil(stepsPerUnit * Number(evaluate(limit, scope)));
   const expected =
@@ -112,7 +112,12 @@ export function trainingSeconds(
 }
 
 /** Assumes one gradient per worker and step, or one per step for asynchronous workers. */
-function stepsPerEpoch({ batchesPerEpoch }: ProblemFacts, { nWorkers, isAsynchronous }: Team): number | undefined {
+function stepsPerEpoch(
+  { batchesPerEpoch }: ProblemFacts,
+  optimizer: OptimizerFacts | undefined,
+  { nWorkers, isAsynchronous }: Team,
+): number | undefined {
+  if (optimizer?.epochsPerStep) return 1 / optimizer.epochsPerStep;
   if (batchesPerEpoch === undefined) return undefined;
   return (batchesPerEpoch === 'workers' ? nWorkers : batchesPerEpoch) / (isAsynchronous ? 1 : nWorkers);
 }

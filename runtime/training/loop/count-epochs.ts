@@ -1,5 +1,6 @@
 /** Counts the samples that the gradients of a run use, in passes over the training data. */
 
+import type { OptimizerRun } from '../../api/method.ts';
 import type { Problem } from '../../api/problem.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
 import { expectOf, withExpect } from '../methods/expected-gradients.ts';
@@ -9,11 +10,13 @@ import type { SampleSelector } from './sample-selector.ts';
 export interface EpochCounter {
   /** Counts its gradients. */
   readonly problem: Problem;
-  /** The number of gradients of each worker, followed by the number of selected samples if the method selects any. */
+  /** The number of gradients of each worker, followed by the number of selected samples if the method selects any. A method without gradients has only its number of steps. */
   readonly counts: Float64Array;
   /** The epochs of one gradient on every worker. */
   readonly perRound: number;
   read(): number;
+  /** For a method without gradients: the same run, which counts its steps. */
+  countSteps?(run: OptimizerRun): OptimizerRun;
 }
 
 /** Rounding to this many digits makes ten batches of a tenth exactly one epoch. */
@@ -52,6 +55,24 @@ export function countEpochs(
     counts,
     perRound,
     read: () => Number(dot(counts, shares).toPrecision(DIGITS)),
+  };
+}
+
+/** For a method that computes no gradients, and states its epochs per step. */
+export function countEpochsBySteps(problem: Problem, epochsPerStep: number): EpochCounter {
+  const counts = new Float64Array(1);
+  return {
+    problem,
+    counts,
+    perRound: epochsPerStep,
+    read: () => Number((counts[0] * epochsPerStep).toPrecision(DIGITS)),
+    countSteps: (run) => ({
+      ...run,
+      step(step) {
+        counts[0]++;
+        return run.step(step);
+      },
+    }),
   };
 }
 

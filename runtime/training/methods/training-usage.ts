@@ -56,6 +56,7 @@ function lengthOf(
 
 /** `undefined` unless every step uses the same number of samples. */
 function epochsPerStep(problem: ProblemFacts, optimizer: OptimizerFacts, team: Team): number | undefined {
+  if (optimizer.epochsPerStep) return optimizer.epochsPerStep;
   const { batchesPerEpoch, sharedGradient } = problem;
   const { talks = 'server', gradientsPerStep = 1, participation = 1 } = optimizer;
   const { nWorkers, nWithoutData = 0, isAsynchronous, nFirst = nWorkers } = team;

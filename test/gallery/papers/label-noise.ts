@@ -93,7 +93,7 @@ export const labelNoise: Paper = {
   },
   limits: [
     "The gain of the escape is small, and is not tested at the paper's size.",
-    'The trace of the Hessian is computed only where it has a closed form.',
+    'The trace of the Hessian is computed only where it has a closed form. On a table with real labels, `twoLayerNetwork` has `gaussNewtonTrace` instead.',
     "The formulas for momentum, classification and correlated noise are recalled or derived, and were not compared with the paper's text.",
   ],
   checks:

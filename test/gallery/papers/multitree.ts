@@ -26,16 +26,36 @@ const reductionsOf = (speedups: Speedups): readonly number[] => speedups.map((sp
 const both = (values: readonly number[], decimals: number): string =>
   values.map((value) => value.toFixed(decimals)).join(' and ');
 
-/** In %: how much faster messages are than packets in the authors' own simulator. */
-function gainInSimulator(topology: string, kibibytes: number): number {
+function cyclesInSimulator(topology: string, kibibytes: number, algorithm: string): number {
   const text = readFileSync('test/fixtures/multitree-simulator.csv', 'utf8');
   const { data } = Papa.parse<Record<string, string>>(text, { header: true, comments: '#' });
   const rows = data.filter((row) => row.topology === topology && Number(row.data_KiB) === kibibytes);
-  const cyclesOf = (algorithm: string): number => Number(rows.find((row) => row.algorithm === algorithm)?.total_cycles);
+  return Number(rows.find((row) => row.algorithm === algorithm)?.total_cycles);
+}
+
+/** In %: how much faster messages are than packets in the authors' own simulator. */
+function gainInSimulator(topology: string, kibibytes: number): number {
+  const cyclesOf = (algorithm: string): number => cyclesInSimulator(topology, kibibytes, algorithm);
   return Math.round(100 * (cyclesOf('multitree_beta') / cyclesOf('multitree_delta') - 1));
 }
 
 const gainsOnSmallTorus = (): readonly number[] => [32, 256, 2048].map((size) => gainInSimulator('torus4x4', size));
+
+/**
+ * Cycles of the authors' simulator on 4 x 4 ranks at 32 KiB, with packets and without scheduling. The fixture has only
+ * the runs with scheduling.
+ */
+const UNSCHEDULED_CYCLES = { mesh: 6136, torus: 3207 };
+
+/** Without scheduling, divided by with it: in the authors' simulator, and in ours. */
+function schedulingSpeedups(at: ValuesAt, shape: keyof typeof UNSCHEDULED_CYCLES) {
+  const ours = (size: number): number =>
+    at('papers/multitree:scheduling', 'speedup', { shape, size, order: 'lockstep' })[0];
+  const theirs = UNSCHEDULED_CYCLES[shape] / cyclesInSimulator(`${shape}4x4`, 32, 'multitree_beta');
+  return { theirs, ours: ours(32 * 1024), oursAt256KiB: ours(256 * 1024) };
+}
+
+const gainOf = (speedup: number): string => `${(100 * (speedup - 1)).toFixed(0)} %`;
 
 export const multitree: Paper = {
   method: 'MultiTree all-reduce',
@@ -48,6 +68,7 @@ export const multitree: Paper = {
     torus: ['overRing', 'meanLinkUtilization'],
     'papers/multitree:gradients': ['overRing', 'overRing2d'],
     'papers/multitree:codesign': ['speedup', 'totalTime', 'flits'],
+    'papers/multitree:scheduling': ['speedup', 'totalTime'],
     'multitree-paper:training': ['computeTime', 'time', 'reduction'],
   },
   figure: { experiment: 'papers/multitree:codesign' },
@@ -59,6 +80,8 @@ export const multitree: Paper = {
       at('papers/multitree:codesign', 'speedup', { design, size: ALPHA_GO_ZERO_BYTES })[0];
     const part = (design: string): string => speedupOf(design).toFixed(2);
     const flowControl = speedupOf('+ flow control') / speedupOf('+ scheduling');
+    const onMesh = schedulingSpeedups(at, 'mesh');
+    const onTorus = schedulingSpeedups(at, 'torus');
     const gains = [...gainsOnSmallTorus(), gainInSimulator('torus8x8', 32)];
     const packets = allReduceSpeedups(at, 'trees');
     const messages = allReduceSpeedups(at, 'treesInMessages');
@@ -81,12 +104,23 @@ export const multitree: Paper = {
         ),
       },
       {
-        claim: 'Scheduling in the interface saves time by avoiding contention.',
+        claim: 'Scheduling in the interface saves time by avoiding contention, on a torus.',
         source: 'abstract',
-        paper: 'a gain',
-        ours: `speedup at 6 MiB: ${part('+ scheduling')} with it, ${part('trees')} without`,
-        experiments: ['papers/multitree:codesign'],
-        verdict: notReproduced('speedup[design: "+ scheduling"] < 1.02 * speedup[design: "trees"] where size > 1 MiB'),
+        paper: `a gain; the authors' simulator has a speedup of ${onTorus.theirs.toFixed(2)} on 4 x 4 ranks at 32 KiB`,
+        ours: `speedup at 6 MiB: ${part('+ scheduling')} with it, ${part('trees')} without; on 4 x 4 ranks at 32 KiB, scheduling gives ${onTorus.ours.toFixed(2)}`,
+        experiments: ['papers/multitree:codesign', 'papers/multitree:scheduling'],
+        verdict: notReproduced(
+          'speedup[design: "+ scheduling"] < 1.02 * speedup[design: "trees"] where size > 1 MiB',
+          'speedup[order: lockstep] < 1 where shape == "torus"',
+        ),
+      },
+      {
+        claim: 'Scheduling saves time on a mesh, which we chose after seeing the result on the torus.',
+        source: 'program',
+        paper: `the authors' simulator is ${gainOf(onMesh.theirs)} faster with it, on 4 x 4 ranks at 32 KiB`,
+        ours: `${gainOf(onMesh.ours)} faster at 32 KiB, and ${gainOf(onMesh.oursAt256KiB)} at 256 KiB`,
+        experiments: ['papers/multitree:scheduling'],
+        verdict: confirmedBy('speedup[order: lockstep] > 1.02 where shape == "mesh"'),
       },
       {
         claim: 'Message-based flow control suits large gradients.',
@@ -138,12 +172,12 @@ export const multitree: Paper = {
   },
   limits: [
     '**Sources.** The figures of 25 %, 6 %, 2.2 and 1.51 come from a published summary of the paper.',
-    "**Scheduling** is the estimated lockstep of the authors' simulator, not a barrier. It is tested only on this torus, with packets.",
+    "**Scheduling** is the estimated lockstep of the authors' simulator, not a barrier. It is tested only with packets. It loses on the torus in both simulators, and we added the mesh after seeing that loss.",
     '**Sizes.** Five of the seven gradients are reduced to 5 to 7 MB. On a fat-tree, trees gain only for small messages.',
     "**Training times** are derived: we divide the ring's communication time in `training` by the mean simulated speedup. The table has the best of seven models, without overlap. Its verdicts are for messages, which are the paper's full design.",
     '**An unexplained difference.** Communication is 2 to 77 % of a step here, and 30 to 88 % in the paper.',
     'The experiment `percentages` inserts the published speedups, so it is no evidence for them.',
   ],
   checks:
-    "The ring's times and the flits of rings and trees are within 0.3 % of closed forms. At 32 KiB, four of the five bars are within 0.7 % of the authors' simulator. The times of trees without scheduling, and of larger sizes, are only checked against a lower bound.",
+    "The ring's times and the flits of rings and trees are within 0.3 % of closed forms. At 32 KiB, four of the five bars are within 0.7 % of the authors' simulator. On 4 x 4 ranks, the times with and without scheduling are within 4 % at 32 KiB. On 8 x 8, the times of trees without scheduling, and of larger sizes, are only checked against a lower bound.",
 };

@@ -1,4 +1,4 @@
-"""MultiTree on the 8x8 torus: closed forms, and the cycles of the authors' simulator."""
+"""MultiTree on tori and a mesh: closed forms, and the cycles of the authors' simulator."""
 
 import csv
 from math import ceil
@@ -35,6 +35,14 @@ def check_authors_simulator() -> None:
         assert_close(design, 1e9 * codesign("totalTime", design, 32 * 1024), cycles[name], 7e-3)
 
 
+def check_scheduling() -> None:
+    """The cycles of the authors' simulator on 4x4 ranks at 32 KiB, without and with scheduling."""
+    for shape, counts in {"mesh": (6136, 5348), "torus": (3207, 3508)}.items():
+        for order, cycles in zip(["eager", "lockstep"], counts):
+            ours = stored("multitree", "papers/multitree:scheduling", "totalTime", shape=shape, size=2**15, order=order)
+            assert_close(f"{shape}, {order}", 1e9 * ours[0], cycles, 0.04)
+
+
 def check_training() -> None:
     """NCF has the largest share of communication."""
     chunk = 44_170_816 / RANKS
@@ -48,4 +56,5 @@ if __name__ == "__main__":
     for n_bytes in [2**15, 2**18, 2**20, 6_294_480]:
         check_closed_forms(n_bytes)
     check_authors_simulator()
+    check_scheduling()
     check_training()

@@ -77,3 +77,14 @@ describe('the steps of a number of epochs', () => {
     });
   }
 });
+
+describe('a step of `manifoldNetwork`', () => {
+  const TRAIN = 'train deepNetwork(8, data: iris) with manifoldNetwork for';
+
+  it('is one epoch', async () => {
+    const { rows } = await reportOf(`${TRAIN} 3 epochs`, 'let first = loss[epochs: 1]');
+    assert.deepEqual([rows[0].steps, rows[0].epochs], [3, 3]);
+    assert.equal(rows[0].loss, (await lossOf(`${TRAIN} 3 steps`))[0].loss);
+    assert.equal(rows[0].first, (await lossOf(`${TRAIN} 1 steps`))[0].loss);
+  });
+});
