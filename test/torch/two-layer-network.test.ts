@@ -2,21 +2,21 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { createStream } from '../../runtime/base/random/random-stream.ts';
-import { ALONE, measured } from '../runtime/plugins/problems/problem.ts';
+import { ALONE, measured, type Values } from '../runtime/plugins/problems/problem.ts';
 import { kindNamed } from '../runtime/plugins/trained.ts';
 import { warmPython } from './warm-python.ts';
 
 /** 40 training samples are two blocks, and 70 neurons are two groups. */
 const REAL = kindNamed('dataset', ['gaussianRegression', { samples: 40, features: 3 }]);
 const CLASSES = kindNamed('dataset', ['blobs', { samples: 40, features: 3, classes: 3 }]);
-const SETTINGS = [
+const SETTINGS: readonly Values[] = [
   { activation: 'tanh', hidden: 70, intercept: true, lambda: 0.03 },
   { activation: 'relu', hidden: 5, parametrization: 'ntk', lambda: 0.1 },
   { activation: 'sigmoid', hidden: 4, reduction: 'sum', intercept: true, lambda: 0.2 },
   { activation: 'linear', hidden: 3, parametrization: 'ntk', reduction: 'sum', lambda: 0 },
 ];
 
-function caseOf(data: typeof REAL, settings: (typeof SETTINGS)[number]) {
+function caseOf(data: typeof REAL, settings: Values) {
   const { descriptor, values } = kindNamed('problem', ['twoLayerNetwork', { data, ...settings }]);
   const problem = descriptor.build(values, ALONE);
   const random = createStream(1, 0, 'start');
