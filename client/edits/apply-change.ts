@@ -1,4 +1,10 @@
-/** The command behind the links and the *Apply* buttons of a training's explanation. */
+/**
+ * The command behind the links and the *Apply* buttons of a training's explanation.
+ *
+ * An edit is offered only if the edited text plans the training that was measured, and if every other point that it
+ * changes had the same value. The file may have been edited since the run, if it still has the training, with any
+ * number for the changed setting.
+ */
 import * as vscode from 'vscode';
 import type { ChangeOffer } from '../../runtime/api/change-request.ts';
 import type { Place } from '../../runtime/api/plan.ts';

@@ -1,6 +1,9 @@
 /**
  * Finds statements with a sign that is valid here, but has another meaning in Python: `^`, `//` and `3 %`. Fixing their
  * other Python spellings would remove the last error from a wrong formula, so those fixes are only suggestions.
+ *
+ * In a topology, an algorithm or a function, `r ^ d` has this effect on the whole declaration. A `^` is always a power
+ * if its base is a number, as in `d = 2 ^ k`, or is declared as a real number, and so is `g ^ 2` in a method.
  */
 import type { TextDocument } from 'langium';
 import type { Diagnostic } from 'vscode-languageserver';

@@ -1,4 +1,10 @@
-/** The schedulers of `torch.optim` 2.13. `test/torch/torch-optim.test.ts` compares signatures and rates with PyTorch. */
+/**
+ * The schedulers of `torch.optim` 2.13. `test/torch/torch-optim.test.ts` compares signatures and rates with PyTorch.
+ *
+ * `StepLR` and `ExponentialLR` become `stepDecay`; `MultiStepLR` and `ConstantLR` `piecewise`; `LinearLR` `warmup`,
+ * `polynomial` or `piecewise`; `PolynomialLR` `polynomial`; `OneCycleLR` `oneCycle`; and `CosineAnnealingLR` `cosine`,
+ * whose `end` is `eta_min` divided by `lr`.
+ */
 import { isSameValue, numberOf, operand, type Refusal, type TorchClass, type TorchParam } from './torch-class.ts';
 
 const LAST_EPOCH: TorchParam = { name: 'last_epoch', default: '-1', to: null, advice: 'schedules start at step 0' };

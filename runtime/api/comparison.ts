@@ -2,7 +2,17 @@
 import type { ChartModelAxis } from './report.ts';
 import type { AxisValue, Direction } from './run.ts';
 
-/** The role of a `vary` or `search` line follows from the parts of the operation that read it. */
+/**
+ * The role of a `vary` or `search` line follows from the parts of the operation that read it.
+ *
+ * Roles are also followed through columns and functions.
+ * - `tuned`: it is searched, or is a setting of several optimizers whose learning rate varies, such as `lr`.
+ * - `method`: it has components, words or booleans, and changes the optimizer, algorithm, layout, overlap, routes,
+ *   compression, aggregator or barrier, as `[ring, nccl]` does.
+ * - `system`: it has components or words, and changes the topology or the workers.
+ * - `setting`: it has numbers that change only a method or a batch size, such as `period`.
+ * - `condition`: any other, such as the message size, the number of workers, the data set or the attack.
+ */
 export const AXIS_ROLES = ['tuned', 'method', 'system', 'setting', 'condition'] as const;
 export type AxisRole = (typeof AXIS_ROLES)[number];
 
@@ -25,6 +35,12 @@ export interface Criterion {
   readonly levelOf?: Quantity;
 }
 
+/**
+ * - `better`: the paired test over the seeds passes. If the results do not vary, or every seed gives the same ratio,
+ *   the lead exceeds 1 %.
+ * - `unclear`: the test fails. For plans, a claim on the two would be undecided.
+ * - `tied`: the results are equal with every seed, or within 1 % where that rule applies.
+ */
 export const VERDICTS = ['better', 'unclear', 'tied'] as const;
 export type Verdict = (typeof VERDICTS)[number];
 
@@ -79,14 +95,14 @@ export interface ConditionRanking {
   /** The first candidate and those that it does not beat; 0 if each has a shortfall. */
   readonly nLeaders: number;
   readonly nCandidates: number;
-  /** Leaders first. A long ranking has only its beginning. */
+  /** Leaders first. Only the first 16 of `nCandidates`. */
   readonly ranking: readonly RankedCandidate[];
 }
 
 export interface CriterionRankings extends Criterion {
   readonly caveat?: Caveat;
   readonly nConditions: number;
-  /** In the order of the grid. A long list has only its beginning. */
+  /** In the order of the grid. Only the first 32 of `nConditions`. */
   readonly conditions: readonly ConditionRanking[];
 }
 

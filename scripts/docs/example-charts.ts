@@ -19,7 +19,10 @@ export interface ChartFile {
   readonly link: string;
 }
 
-export const illustratedPages = (): readonly string[] => ['docs/tutorial', 'docs/guides'].flatMap(pagesIn);
+export const illustratedPages = (): readonly string[] => [
+  ...['docs/tutorial', 'docs/guides'].flatMap(pagesIn),
+  'docs/reference/charts.md',
+];
 
 export const illustratedExamples = (page: string): readonly Example[] =>
   examplesOf(readFileSync(page, 'utf8')).filter(({ text }) => countCharts(text) > 0);

@@ -1,4 +1,4 @@
-/** Where a rewrite does change something. `documented` is the start of the reason in docs/reference/equivalence.md. */
+/** Where a rewrite does change something. `documented` is the start of the reason in docs/reference/language.md. */
 import type { AstNode } from 'langium';
 import * as ast from '../../language/generated/ast.ts';
 import { goalOf } from '../../runtime/charts/drawing/metric-goal.ts';

@@ -56,7 +56,7 @@ describe('equivalent programs', () => {
   });
 
   it('differ only for reasons that the reference gives', () => {
-    const page = readFileSync('docs/reference/equivalence.md', 'utf8');
+    const page = readFileSync('docs/reference/language.md', 'utf8');
     assert.deepEqual(
       Object.values(EXCEPTIONS).filter(({ documented }) => !page.includes(documented)),
       [],

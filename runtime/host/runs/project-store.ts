@@ -1,6 +1,17 @@
 /**
- * The store of runs in a project's folder; docs/reference/runs.md lists its files. It needs no lock: only the process of
+ * The store of runs in a project's folder. It needs no lock: only the process of
  * a run writes its metadata and records, and labels and requests to stop are in other files.
+ *
+ * The files of a run, with their names in a folder of `--out` in parentheses:
+ * - `ID.jsonl` (`NAME.jsonl`): the records.
+ * - `ID.json` (`NAME.sources`, but not for merged shards): JSON with texts, Python modules, hashes of data files and
+ *   packages, options and versions.
+ * - `ID.live` (`NAME.curves`): the curves of running trainings.
+ * - `ID.earlier-*` (`earlier/`): results that a run with other inputs has replaced.
+ * - `ID.labels`: name, note and pin.
+ * - `ID.log`: printed output.
+ * - `ID.inputs`: hashes of what a PyTorch model has read, and of the modules that plugins have loaded with `require`.
+ * - `ID.stop`, `ID.cancel`: requests to the process.
  */
 
 import { accessSync, closeSync, constants, mkdirSync, readdirSync, rmSync } from 'node:fs';

@@ -1,4 +1,9 @@
-/** Explains the time of a collective by repeating its run with one change at a time. */
+/**
+ * Explains the time of a collective by repeating its run with one change at a time.
+ *
+ * Its own run counts as one simulation, including any selection among algorithms. If changing all used cables has an
+ * effect below 5 %, their subsets are skipped.
+ */
 
 import type { Catalog } from '../../api/descriptor.ts';
 import {

@@ -1,4 +1,9 @@
-/** A confidence interval can include values that its metric cannot have, such as a negative loss. No axis extends to them. */
+/**
+ * A confidence interval can include values that its metric cannot have, such as a negative loss. No axis extends to
+ * them.
+ *
+ * For a loss or a metric of the user, a band extends the axis only down to 0, unless a seed is negative.
+ */
 import type { SampleGroup } from '../../api/chart.ts';
 import type { Expr } from '../../api/expr.ts';
 import { ALLREDUCE_METRICS } from '../../api/metrics.ts';

@@ -1,4 +1,11 @@
-/** Decides which axes compete, and within the values of which axes they are ranked. */
+/**
+ * Decides which axes compete, and within the values of which axes they are ranked.
+ *
+ * The candidates are the combinations of all methods; without these, the systems, then the settings, then bandwidths
+ * and latencies. If there are only conditions and no goal, the answer gives their trend or their range. A row of a
+ * coupled line is one candidate. Engines never compete, nor do different tasks: message or gradient sizes, workloads,
+ * data sets and targets.
+ */
 
 import type { AxisRole } from '../../api/comparison.ts';
 import type { Expr } from '../../api/expr.ts';

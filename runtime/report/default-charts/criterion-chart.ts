@@ -1,4 +1,10 @@
-/** The default chart of the quantity that decides a sweep, for operations whose other default charts do not show it over an axis. */
+/**
+ * The default chart of the quantity that decides a sweep, for operations whose other default charts do not show it over
+ * an axis.
+ *
+ * It comes last, also among the pages of a PDF with several experiments. Times to a common level are drawn only if all
+ * conditions have the same level, and plans only if all fit in memory.
+ */
 
 import type { ChartModel, ChartPoint, ChartSeries, ReportColumn } from '../../api/report.ts';
 import { groupBy } from '../../base/group-by.ts';

@@ -1,4 +1,9 @@
-/** The default chart of a density: particles over their target, or samples of the target over a learned density. */
+/**
+ * The default chart of a density: particles over their target, or samples of the target over a learned density.
+ *
+ * They draw `densityPlot` of the record of the first seed. Every record of a sampler also has `moments`: the mean and
+ * the standard deviation of its first 200 weights.
+ */
 import type { SeriesChartModel } from '../../api/report.ts';
 import type { DensityPlot, SampleMoments } from '../../api/run.ts';
 import { joinFacets } from '../../charts/drawing/facets.ts';

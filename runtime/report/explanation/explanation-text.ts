@@ -1,4 +1,9 @@
-/** Puts the explanation of one point into words. */
+/**
+ * Puts the explanation of one point into words.
+ *
+ * A cause "limits" the run if it saves 20 %. Cables must also reach 25 % utilization; from 50 % on, any cause among
+ * them limits it.
+ */
 import {
   type CableChange,
   type Change,

@@ -1,4 +1,9 @@
-/** Applies each change of the slower of two points to both, and finds the one that closes their gap. */
+/**
+ * Applies each change of the slower of two points to both, and finds the one that closes their gap.
+ *
+ * The reason must remove half of the gap, or a quarter if the change is a factor of two. Of several, it is the one that
+ * removes most, and then the one with the fewest cables.
+ */
 import {
   type CableChange,
   type Change,

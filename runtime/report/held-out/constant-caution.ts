@@ -1,4 +1,9 @@
-/** Warns if even the best point predicts the test samples no better than a constant. */
+/**
+ * Warns if even the best point predicts the test samples no better than a constant.
+ *
+ * Classes go by accuracy, unless the experiment asks about `testLoss`. If the criterion is a mean over an axis, that
+ * mean counts. A comparison by `testAccuracy` gets this caution after any number of steps, and others from 20 steps on.
+ */
 import type { Expr } from '../../api/expr.ts';
 import type { Note } from '../../api/note.ts';
 import { groupBy } from '../../base/group-by.ts';

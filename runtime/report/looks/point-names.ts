@@ -1,4 +1,10 @@
-/** Names points by what distinguishes them. Answers and legends use the same names. */
+/**
+ * Names points by what distinguishes them. Answers and legends use the same names.
+ *
+ * Arguments that all values of a kind share are left out. In a coupled `vary`, one axis that differs in every row names
+ * the rows: the `series` of a chart, or else a text, or else a kind. Variations of a baseline are named by what only
+ * they have: `sgd, uncompressed`, `localSgd` and `topK`.
+ */
 
 import { toAxisValue } from '../../base/expr/axis-values.ts';
 import { chartPlace } from '../../charts/build/series.ts';

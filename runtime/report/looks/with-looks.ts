@@ -1,6 +1,10 @@
 /**
  * Gives each series its label, colour and dash. They follow from its axis values and from the plan, so a candidate looks
  * the same in every chart of a result, whichever other series the chart has, and whichever runs have finished.
+ *
+ * Series that are not candidates avoid the candidates' colours if the experiment has several charts, and twelve colours
+ * suffice. The earlier run has the pale colour of the same candidate, or of the one that replaced it. In JSON, a series
+ * has its full `name`, its `axes`, and in `look` its label and the indices of its colour and dash.
  */
 
 import { isOperation } from '../../api/operations.ts';

@@ -1,4 +1,12 @@
-/** The table under the headline: the scoreboard with its companions, cut to a size that can be read at a glance. */
+/**
+ * The table under the headline: the scoreboard with its companions, cut to a size that can be read at a glance.
+ *
+ * - Named candidates stand in the order of their means, and numeric ones in the order of their axis.
+ * - Each condition has a column. Of more than five, the ends and the changes of the leader are shown.
+ * - Of more than eight candidates, the best five and each noisy one are shown. With conditions, there is then no table.
+ * - Without candidates, there is a table of up to five rows.
+ * - While the experiment runs, the rows have the order of the file, and no marks.
+ */
 
 import type { Criterion, Quantity } from '../../api/comparison.ts';
 import type { Bound, ExperimentReport, HeatmapModel, PointValues, TableSummary } from '../../api/report.ts';

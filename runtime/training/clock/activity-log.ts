@@ -1,6 +1,11 @@
 /**
  * The recent history of each worker: when it computes, waits for a message, or is down. It is kept while a deadline or
  * a barrier can still stop the worker in the past. Times are in ticks.
+ *
+ * To stop a late worker at a deadline, the clock undoes its later work. Suppose that two workers take 2,000 local steps
+ * of 0.1 s and 1 s, and then average with `deadline: 300 s`. The first is ready at 200 s, so the second stops at 500 s,
+ * and its last 1,500 s are undone. Uninterrupted computation can have any length. If it alternates with communication,
+ * only the intervals within the limits below can be undone.
  */
 
 /** Unlike other messages, a download only counts as communication while its worker waits for it. */

@@ -1,4 +1,8 @@
-/** Puts the matrix multiplications that a body executes on the clock. */
+/**
+ * Puts the matrix multiplications that a body executes on the clock.
+ *
+ * Matmuls that are the same in every step are added to a worker's gradient, or to the update of the common model.
+ */
 import type { MatmulClock, Pace } from '../../api/clock.ts';
 import type { ChannelParts } from './channels.ts';
 import type { Server } from './server.ts';

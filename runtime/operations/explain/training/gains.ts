@@ -1,4 +1,11 @@
-/** What a change gains over the unchanged training with the same seed. Gains are logarithms of factors. */
+/**
+ * What a change gains over the unchanged training with the same seed. Gains are logarithms of factors.
+ *
+ * Learning is measured in the steps to the target. If both runs miss it or there is none, the measure is the loss over
+ * the last quarter, or the steps to the unchanged loss if it ends 2 % lower. Until the loss has fallen to about a
+ * third, the factor compares how far it has fallen: from 2.3, a loss of 2.1 instead of 2.2 is a large gain. With `until
+ * ... every`, only the gap between the ranges of two runs counts as a gain in steps.
+ */
 
 import type { RerunPlan, TrainingChange } from '../../../api/training-explanation.ts';
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';

@@ -1,4 +1,11 @@
-/** Follows a learning rate in its better direction, with one seed. */
+/**
+ * Follows a learning rate in its better direction, with one seed.
+ *
+ * A quarter and 2.5 times the rate run first. While the best rate is the lowest or the highest, the search continues by
+ * factors of ten, at most five times. If nothing learns, it goes down, and if the loss does not move, up. It ends with
+ * a third and three times the best rate, or with half and 1.6 times the given rate if that leads. If other seeds do not
+ * confirm the winner, or if it harms the test loss, a lower rate is tried.
+ */
 import { MIN_SEEDS, type ProposedChange } from '../../../api/training-explanation.ts';
 import { formatQuantity } from '../../../base/units/format.ts';
 import { levelGain } from './gains.ts';

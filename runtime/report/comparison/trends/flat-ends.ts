@@ -1,4 +1,9 @@
-/** Finds where a rising or falling sweep begins to change, and where it levels off. */
+/**
+ * Finds where a rising or falling sweep begins to change, and where it levels off.
+ *
+ * A flat end stays within 10 %, has at most a quarter of the change, and is three times flatter than the rest. An onset
+ * begins beyond the noise.
+ */
 import { extent } from '../../../base/numbers/extent.ts';
 import type { Standings } from '../compare.ts';
 import {

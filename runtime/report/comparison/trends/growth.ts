@@ -1,4 +1,9 @@
-/** Tests whether a sweep is proportional to a power of its axis, or changes at a steady rate. Nothing is fitted. */
+/**
+ * Tests whether a sweep is proportional to a power of its axis, or changes at a steady rate. Nothing is fitted.
+ *
+ * Proportional means that the result, divided by a power of the axis, stays within 10 % while both change about
+ * fourfold or more. Random results need four points, and the seeds must tell all neighbours apart.
+ */
 import { extent } from '../../../base/numbers/extent.ts';
 import { areNear, changeOver, countWithin, endOf, mapSteps, type Sweep } from './sweep.ts';
 import type { Shape } from './trend.ts';

@@ -1,4 +1,13 @@
-/** Decides the shape of a result along one numeric axis. Whether two points differ is left to the verdict. */
+/**
+ * Decides the shape of a result along one numeric axis. Whether two points differ is left to the verdict.
+ *
+ * - `optimum`: the direction changes once, at a point that beats all others.
+ * - `turn`: the same with a tie or one seed, or at the worst value of a condition. The last two need a difference of 10
+ *   % from both ends.
+ *
+ * The verdict must tell the ends apart, or a turn from both ends. Overlapping ranges, several turns, and a point
+ * without a result between others give no shape. A trend keeps the code and the data of the sentence that it replaces.
+ */
 
 import type { TrendShape } from '../../../api/comparison.ts';
 import { extent } from '../../../base/numbers/extent.ts';

@@ -1,4 +1,9 @@
-/** Splits the time of a training into its steps, and the computing, sending and waiting per step. This needs no rerun. */
+/**
+ * Splits the time of a training into its steps, and the computing, sending and waiting per step. This needs no rerun.
+ *
+ * They come from `computeTime`, `exposedCommunication` and the rest of `elapsedTime`. A link is named if it is busy for
+ * at least half of the time.
+ */
 import type { BusiestLink } from '../../../api/training.ts';
 import type { SeedOutcome, TimeFactors, TrainingOutcome } from '../../../api/training-explanation.ts';
 import { sampleMean } from '../../../base/numbers/sample-mean.ts';

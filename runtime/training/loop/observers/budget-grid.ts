@@ -2,6 +2,11 @@
  * Samples a run at positions on the axis of its budget that are the same for all seeds. The step of a position is only
  * known once a later step has passed it, so steps near a position are kept. If an unexpectedly large step comes first,
  * the run is repeated.
+ *
+ * The mean of the seeds thus needs no interpolation. The grid has 100 intervals with a trace, 50 without, and 10 if
+ * measurements are expensive; the first is halved ten times. With `until`, it is refined to fit the length of the run.
+ * `for N epochs` has a grid only if the samples per step can vary, and a PyTorch model only if every step is measured.
+ * A reduction `over: step` sees the steps of a trace without this grid.
  */
 import { exceeds, type Progress } from '../../../api/progress.ts';
 import type { BudgetGrid } from '../../../api/training.ts';
