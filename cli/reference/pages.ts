@@ -1,5 +1,6 @@
 /** Creates the pages of `docs/reference/`. `npm run docs` writes them; a test fails if the committed ones differ. */
 
+import { kindPage } from './kind-page.ts';
 import { type Entry, type EntryCategory, entriesOf } from '../../language/docs/reference-entries.ts';
 import { headingOf, referencePathOf, SHARED_PAGES, sharedPageOf } from '../../language/docs/reference-paths.ts';
 import { CATEGORIES, type CategoryInfo } from '../../runtime/api/categories.ts';
@@ -7,12 +8,18 @@ import type { Catalog } from '../../runtime/api/descriptor.ts';
 
 const NOTE = '<!-- Written by `npm run docs`; the source texts are in the descriptors and in language/docs. -->';
 
-/** File contents by path below `docs/reference/`, in the order of the index. */
-export function referencePages(catalog: Catalog): ReadonlyMap<string, string> {
+/**
+ * File contents by path below `docs/reference/`, in the order of the index. `answers` has the answer of each kind's
+ * experiment, by the same path.
+ */
+export function referencePages(catalog: Catalog, answers: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const entries = entriesOf(catalog);
   const pages = new Map<string, string>([['README.md', indexPage(entries)]]);
   for (const entry of entries.filter(hasOwnPage)) {
-    pages.set(referencePathOf(entry), `${NOTE}\n\n# ${entry.name}\n\n${entry.markdown}\n\n[Reference](../README.md)\n`);
+    const file = referencePathOf(entry);
+    const kind = catalog.kinds.find(({ category, name }) => category === entry.category && name === entry.name);
+    const text = kind ? kindPage(kind, answers.get(file)) : entry.markdown;
+    pages.set(file, `${NOTE}\n\n# ${entry.name}\n\n${text}\n\n[Reference](../README.md)\n`);
   }
   for (const { file, title, categories } of SHARED_PAGES) {
     const shared = entries.filter((entry) => !hasOwnPage(entry) && categories.includes(entry.category));

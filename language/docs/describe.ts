@@ -55,12 +55,17 @@ export function describeKind(kind: AnyDescriptor): string {
 export const describeExamples = (kind: AnyDescriptor): string =>
   kind.examples.length > 0 ? `**Examples**\n\n${fence(examplesOf(kind).join('\n'))}` : '';
 
-function describeText({ written, params, writtenDifferences = [] }: AnyDescriptor): readonly string[] {
-  if (!written) return [];
+/** The parameters that the text of a kind lacks, as code spans. */
+export function paramsNotWritten(written: string, params: AnyDescriptor['params']): readonly string[] {
   const covered = headsOf(written).flatMap((head) => head.params.map(({ name }) => argumentFor(name)));
-  const missing = Object.keys(params)
+  return Object.keys(params)
     .filter((name) => !covered.includes(name))
     .map((name) => `\`${name}\``);
+}
+
+function describeText({ written, params, writtenDifferences = [] }: AnyDescriptor): readonly string[] {
+  if (!written) return [];
+  const missing = paramsNotWritten(written, params);
   return [
     `**In the language**${missing.length > 0 ? `, without ${missing.join(', ')}` : ''}`,
     fence(written),
@@ -76,7 +81,7 @@ export function describeKnownNames({ knownAs = [] }: OtherNames): string {
 }
 
 /** Charts are not values, so their examples are statements. */
-const examplesOf = ({ category, examples }: AnyDescriptor): readonly string[] =>
+export const examplesOf = ({ category, examples }: AnyDescriptor): readonly string[] =>
   category === 'chart' ? examples.map((call) => `chart ${call}`) : examples;
 
 /** `torus(dims..., bandwidth: bandwidth, latency: time = 0 s)` */
@@ -124,7 +129,7 @@ export function describeParam(name: string, param: Param, type = typeName(param)
   return `\`${name}\` (${facts.join('; ')}): ${[param.doc, describeKnownNames(param)].join(' ').trimEnd()}${choices.join('')}`;
 }
 
-function printParamValue(param: Param, value: PlainValue): string {
+export function printParamValue(param: Param, value: PlainValue): string {
   if (typeof value === 'object') return `[${value.map((item) => printParamValue(param, item)).join(', ')}]`;
   if (value === '') return '""';
   if (typeof value !== 'number') return String(value);
@@ -133,7 +138,7 @@ function printParamValue(param: Param, value: PlainValue): string {
 }
 
 /** The type of a parameter that takes a kind is the category of the kind. */
-function typeName({ kind, of, or }: Param): string {
+export function typeName({ kind, of, or }: Param): string {
   if (kind === 'kind' && of) return of;
   if (kind === 'figure') return 'expression';
   return or ? `${kind}, or ${withArticle(or)}` : kind;

@@ -2,6 +2,7 @@
 // catalog and the texts of the language, and removes pages of removed kinds. Run by `npm run docs`.
 // `test/cli/reference-pages.test.ts` fails if the committed pages differ.
 
+import { answersOfKinds } from './kind-answers.ts';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { diagnosticsPage } from '../../cli/reference/diagnostics-page.ts';
@@ -18,10 +19,10 @@ import { EXPORT_PAGE, withExportTables } from './export-page.ts';
 
 const FOLDER = 'docs/reference';
 
+const pages = referencePages(builtinCatalog, await answersOfKinds(builtinCatalog.kinds));
 // The subfolders contain only generated pages; handwritten pages stand beside them.
 for (const entry of readdirSync(FOLDER, { withFileTypes: true }))
   if (entry.isDirectory()) rmSync(path.join(FOLDER, entry.name), { recursive: true });
-const pages = referencePages(builtinCatalog);
 for (const [name, text] of pages) {
   const file = path.join(FOLDER, name);
   mkdirSync(path.dirname(file), { recursive: true });

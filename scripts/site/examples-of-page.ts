@@ -15,8 +15,13 @@ const DECLARED =
 /** Before a declaration, unless its comment stands above it. */
 const BEGINNING = /(?<!^(?:\/\/.*|.*\*\/)\n)^(?=[a-z/])/m;
 
+/** The experiment on such a page is generated with its answer, and checked by `test/cli/reference-pages.test.ts`. */
+export const isPageOfKind = (markdown: string): boolean =>
+  markdown.startsWith('<!-- Written by') && markdown.includes('\n## Example\n');
+
 /** The blocks with an experiment, each after the declarations of earlier blocks that it uses. */
 export function examplesOf(markdown: string): Example[] {
+  if (isPageOfKind(markdown)) return [];
   const earlier = new Map<string, string>();
   return piecesOf(markdown).flatMap((text, piece) => {
     const code = synclineOf(text);

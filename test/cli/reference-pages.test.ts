@@ -1,3 +1,5 @@
+import { experimentOfKind } from '../../cli/reference/experiments/experiment-of-kind.ts';
+import { answersOfKinds } from '../../scripts/docs/kind-answers.ts';
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
@@ -11,7 +13,14 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { itLong } from '../size.ts';
 
 const FOLDER = 'docs/reference';
-const pages = referencePages(builtinCatalog);
+const quotedAnswers = new Map(
+  builtinCatalog.kinds.flatMap(({ category, name }) => {
+    const file = path.join(FOLDER, category, `${name}.md`);
+    const answer = existsSync(file) ? /^> (.*)$/m.exec(readFileSync(file, 'utf8'))?.[1] : undefined;
+    return answer ? [[`${category}/${name}.md`, answer] as const] : [];
+  }),
+);
+const pages = referencePages(builtinCatalog, quotedAnswers);
 
 describe('docs/reference', () => {
   for (const [name, text] of pages) {
@@ -52,6 +61,20 @@ describe('docs/reference', () => {
   it('has a page per kind', () => {
     for (const { category, name } of builtinCatalog.kinds) assert.ok(pages.has(`${category}/${name}.md`));
   });
+
+  it('begins the page of a kind with an experiment, unless no file can name the kind', () => {
+    const without = builtinCatalog.kinds.filter((kind) => experimentOfKind(kind) === undefined);
+    assert.deepEqual([...new Set(without.map(({ category }) => category))].sort(), ['cause', 'exporter']);
+  });
+
+  for (const category of new Set(builtinCatalog.kinds.map((kind) => kind.category))) {
+    itLong(`quotes the current answers on the pages of ${category}/`, async function () {
+      this.timeout(240_000);
+      const answers = await answersOfKinds(builtinCatalog.kinds.filter((kind) => kind.category === category));
+      const quoted = [...quotedAnswers].filter(([page]) => page.startsWith(`${category}/`));
+      assert.deepEqual(quoted, [...answers], 'run `npm run docs`');
+    });
+  }
 
   itLong('has only links to existing pages and headings', () => {
     for (const [name, text] of pages) {

@@ -12,7 +12,7 @@ import { spanOf } from '../../../language/semantics/span.ts';
 import { topLevelOf } from '../../../language/semantics/unaffected-experiments.ts';
 import { nodesIn } from '../../../language/syntax/walk-tree.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { examplesOf } from '../../../scripts/site/examples-of-page.ts';
+import { examplesOf, isPageOfKind } from '../../../scripts/site/examples-of-page.ts';
 import { pagesIn, piecesOf, synclineOf } from '../../../scripts/site/markdown.ts';
 import { describeLong, IS_EXHAUSTIVE, sampleGenerated } from '../../size.ts';
 import { parsed } from '../editor/editor-harness.ts';
@@ -39,9 +39,10 @@ function textsOf(path: string): readonly string[] {
   const content = readFileSync(path, 'utf8');
   if (!path.endsWith('.md')) return [content];
   const examples = examplesOf(content);
-  return piecesOf(content).flatMap(
+  const texts = piecesOf(content).flatMap(
     (piece, index) => examples.find((one) => one.piece === index)?.text ?? synclineOf(piece) ?? [],
   );
+  return isPageOfKind(content) ? texts.filter((text) => !text.startsWith('experiment ')) : texts;
 }
 
 function readSources(): readonly Source[] {
