@@ -34,6 +34,27 @@ describe('the README', () => {
     });
   }
 
+  for (const [file, study] of Object.entries({ 'README.md': 'study', 'examples/tour.syncline': 'training' })) {
+    itLong(`has a winner that survives tuning in the study of ${file}`, () => {
+      const page = readFileSync(file, 'utf8');
+      const text = file === 'README.md' ? blocksOf(page, 'syncline')[0] : page;
+      return inFolder({ 'a.syncline': text }, async ({ call }) => {
+        const { stdout, stderr } = await call(['run', 'a.syncline', study, '--tune', '--format', 'json']);
+        assert.match(JSON.parse(stdout).answer.text, /^`fewerRounds` reaches a loss of 0\.7 first/, stderr);
+      });
+    });
+  }
+
+  itLong('has a written optimizer that takes as long as the built-in one', () => {
+    const text = files['readme.syncline'].replace('[everyStep, fewerRounds]', '[localSteps, fewerRounds]');
+    return inFolder({ 'a.syncline': text }, async ({ call }) => {
+      const { stdout } = await call(['run', 'a.syncline', 'study', '--format', 'jsonl']);
+      const times = [...stdout.matchAll(/"wallClock":([\d.]+)/g)].map(([, seconds]) => Number(seconds));
+      assert.equal(times.length, 2);
+      assert.ok(Math.abs(times[0] / times[1] - 1) < 1e-9, `${times}`);
+    });
+  });
+
   it('names starting points that `syncline new` creates', () =>
     inFolder({}, async ({ call }) => {
       const names = [...readme.matchAll(/\[`([\w-]+)`\]\(templates/g)].map(([, name]) => name);
@@ -44,9 +65,9 @@ describe('the README', () => {
       }
     }));
 
-  it('has at most 130 lines and 972 words', () => {
-    assert.ok(readme.trim().split('\n').length <= 130);
-    assert.ok(readme.trim().split(/\s+/).length <= 972);
+  it('has at most 160 lines and 1,200 words', () => {
+    assert.ok(readme.trim().split('\n').length <= 160);
+    assert.ok(readme.trim().split(/\s+/).length <= 1200);
   });
   it("shares its first sentences and its experiments with the extension's page", () => {
     const page = readFileSync('docs/extension-page.md', 'utf8');

@@ -8,7 +8,7 @@ import { createReport } from '../../runtime/report/create-report.ts';
 import { analyzedExample } from '../examples/analyzed-example.ts';
 import { itLong, sampleGenerated } from '../size.ts';
 import { codeHash, expectationsOf, FIRST_TEST_SEED, isLong, locate, withoutSpaces } from './experiments.ts';
-import { methodsTable, overviewTable } from './overview.ts';
+import { overviewTable } from './overview.ts';
 import { claimsOf, galleryFiles } from './page.ts';
 import {
   type Claim,
@@ -53,7 +53,7 @@ describe('the gallery', () => {
     assert.equal(compareGains([1.7, 3.4], [2, 3]).text, 'not reproduced');
   });
 
-  it('counts the tested claims of a paper apart from our controls, in both tables', () => {
+  it('counts the tested claims of a paper apart from our controls', () => {
     const result = { claim: 'a claim', ours: '1', experiments: ['one'] };
     const published = { ...result, source: 'abstract', paper: '1' } as const;
     const claims: readonly Claim[] = [
@@ -64,7 +64,6 @@ describe('the gallery', () => {
     ];
     const judged = [{ paper: PAPERS[0], claims }];
     assert.match(overviewTable(judged), /\| 1\/2 \| 2\/3 \|/);
-    assert.match(methodsTable(judged, 'page.md'), /\| \[1\/2\]\S+ \| 2\/3 \|/);
   });
 
   for (const paper of PAPERS) {

@@ -16,13 +16,11 @@ export const overviewTable = (papers: readonly JudgedPaper[]): string =>
 /** `gallery` is the path of the gallery's page. */
 export const methodsTable = (papers: readonly JudgedPaper[], gallery: string): string =>
   markdownTable(
-    ['method', 'purpose', 'starting point', ...COUNT_TITLES],
-    papers.map(({ paper, claims }) => [
-      paper.method,
+    ['method', 'purpose', 'starting point'],
+    papers.map(({ paper }) => [
+      `[${paper.method}](${gallery}#${slugOf(paper.method)})`,
       paper.purpose,
       paper.templates.map((name) => `[\`${name}\`](templates/${name}.syncline)`).join(', '),
-      `[${fractionHolding(claims)}](${gallery}#${slugOf(paper.method)})`,
-      failedControls(claims),
     ]),
   );
 

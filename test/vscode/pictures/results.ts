@@ -60,7 +60,7 @@ export const RESULTS: readonly Picture[] = [
     file: 'docs/images/editor.png',
     viewport: { width: 1360, height: 680 },
     async take(stage, file) {
-      await runBeside(stage, 'butterfly.syncline', exampleIn('README.md', 'sizes'), 850);
+      await runBeside(stage, 'two-steps.syncline', exampleIn('README.md', 'sizes'), 850);
       await captureEditors(stage, file);
       await captureEditors(stage, 'media/walkthrough/run.webp');
     },
