@@ -1,9 +1,10 @@
 /** A quotation directly below an experiment of the manual is the beginning of its answer. */
-import { CHARTS_FOLDER, chartFilesOf, illustratedExamples, illustratedPages } from '../scripts/docs/example-charts.ts';
-import type { ExperimentReport } from '../runtime/api/report.ts';
+
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import type { ExperimentReport } from '../runtime/api/report.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
+import { CHARTS_FOLDER, chartFilesOf, illustratedExamples, illustratedPages } from '../scripts/docs/example-charts.ts';
 import { examplesOf } from '../scripts/site/examples-of-page.ts';
 import { pagesIn, piecesOf } from '../scripts/site/markdown.ts';
 import { assertClaims, assertRuns } from './examples/assert-claims.ts';
