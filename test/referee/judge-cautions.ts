@@ -23,7 +23,14 @@ export const CAUTION_RULES: Readonly<Record<string, DataRule>> = {
   'training/test-values'({ data = {} }, { trials: [point], expect }) {
     const metrics = ['testAccuracy', 'testLoss'].filter((name) => name in data);
     for (const name of metrics) expect(areNear(Number(data[name]), meanAt(point, name)), 'false/test-value', name);
-    return [Number(point.runs[0].constant?.nSamples), ...metrics.map((name) => meanAt(point, name))];
+    const constants = (['testAccuracy', 'testLoss'] as const)
+      .filter((name) => `constant.${name}` in data)
+      .map((name) => {
+        const score = mean(point.runs.map(({ constant }) => Number(constant?.[name])));
+        expect(areNear(Number(data[`constant.${name}`]), score), 'false/test-value', `constant.${name}`);
+        return score;
+      });
+    return [Number(point.runs[0].constant?.nSamples), ...metrics.map((name) => meanAt(point, name)), ...constants];
   },
   'training/constant'({ data = {} }, { trials, expect }) {
     const metric = data.metric === 'testLoss' ? 'testLoss' : 'testAccuracy';
