@@ -1,10 +1,11 @@
 /** Runs a command and returns its exit code. Usage errors are printed as a sentence. */
-import { SHORT_HELP } from './help-details.ts';
+
 import { CommanderError } from 'commander';
 import { type Environment, type ExitCode, TryAgainError, UsageError } from '../driver/environment.ts';
 import { failureOf, isOfSystem } from '../driver/system-errors.ts';
 import { usingTorch } from '../driver/with-torch.ts';
 import { PluginFault } from '../runtime/sdk/validation/plugin-fault.ts';
+import { SHORT_HELP } from './help-details.ts';
 import { createProgram } from './program.ts';
 
 export const runCli = (args: readonly string[], environment: Environment): Promise<ExitCode> =>

@@ -17,12 +17,14 @@ const DISABLING: Readonly<Record<string, readonly [string, string]>> = {
 };
 const DECLARATION = new RegExp(`^(${Object.keys(DISABLING).join('|')}) (\\w+)[^\\n]*?\\{`, 'm');
 
-/** How to train with the methods of the syntax reference, and with those whose experiment needs PyTorch or the editor. */
+/** How to train with the methods of the syntax reference and the README, and with those whose experiment needs PyTorch or the editor. */
 const USES: Readonly<Record<string, string>> = {
   'statements.md plain': 'plain',
   'statements.md oneBit': 'sgd(0.1) across workers(4, compressor: oneBit, errorFeedback: true)',
   'statements.md middle': 'sgd(0.1) across workers(4, aggregator: middle)',
   'statements.md root': 'sgd(0.2, schedule: root)',
+  'README.md localSteps': 'localSteps(0.1) across workers(4)',
+  'extension-page.md localSteps': 'localSteps(0.1) across workers(4)',
   'export-to-pytorch.md rounds': 'rounds(sgd(0.1), period: 10) across workers(4)',
   // Their planted mistakes do not keep them from learning, which is the point of that tutorial.
   'test-a-method.md tracking': 'tracking(0.1) on ring(4, bandwidth: 1 GB/s)',

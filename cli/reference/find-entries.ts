@@ -18,10 +18,9 @@ export function findEntries(wanted: string, entries: readonly Entry[]): readonly
   const among = entries.filter((entry) => category === undefined || entry.category === category);
   const found = entriesNamed(name, among);
   if (found.length > 0) return found;
-  const near = nearest(
-    name,
-    [...new Set([...among, ...(category ? [] : parameterEntries(among, () => true))].map((entry) => entry.name))],
-  );
+  const near = nearest(name, [
+    ...new Set([...among, ...(category ? [] : parameterEntries(among, () => true))].map((entry) => entry.name)),
+  ]);
   const hint = near.length > 0 ? `; did you mean ${orList(near)}?` : '; `syncline list` shows all names';
   throw new UsageError(`there is no ${category ?? 'kind, parameter, metric, function or keyword'} \`${name}\`${hint}`);
 }

@@ -1,10 +1,10 @@
 /** Creates the pages of `docs/reference/`. `npm run docs` writes them; a test fails if the committed ones differ. */
 
-import { kindPage } from './kind-page.ts';
 import { type Entry, type EntryCategory, entriesOf } from '../../language/docs/reference-entries.ts';
 import { headingOf, referencePathOf, SHARED_PAGES, sharedPageOf } from '../../language/docs/reference-paths.ts';
 import { CATEGORIES, type CategoryInfo } from '../../runtime/api/categories.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
+import { kindPage } from './kind-page.ts';
 
 const NOTE = '<!-- Written by `npm run docs`; the source texts are in the descriptors and in language/docs. -->';
 

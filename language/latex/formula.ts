@@ -1,11 +1,11 @@
 /** Typesets an expression of a body as LaTeX mathematics. */
 
-import type { RedrawnBatches } from './redrawn-batches.ts';
 import { latexText } from '../../runtime/base/text/latex-text.ts';
 import * as ast from '../generated/ast.ts';
 import { referredName } from '../semantics/names/referred-name.ts';
 import { isChain } from '../syntax/lowering.ts';
 import { callFormula } from './call-formula.ts';
+import type { RedrawnBatches } from './redrawn-batches.ts';
 import { escapeName, type SymbolOf } from './symbols.ts';
 
 export interface Notation {

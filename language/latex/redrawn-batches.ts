@@ -27,7 +27,9 @@ export function redrawnBatches(
   if (!fresh.some((drawn) => calls.some((call) => reuses(call, drawn)))) return undefined;
   const entries = fresh.flatMap((call) => {
     const statement = isAlwaysFresh(call) ? statementOf(call) : undefined;
-    const isAlone = calls.every((other) => other === call || !AstUtils.hasContainerOfType(other, (one) => one === statement));
+    const isAlone = calls.every(
+      (other) => other === call || !AstUtils.hasContainerOfType(other, (one) => one === statement),
+    );
     return statement && isAlone ? [[statement, call] as const] : [];
   });
   return { before: new Map(entries.length === fresh.length ? entries : []) };

@@ -2,7 +2,6 @@
 // catalog and the texts of the language, and removes pages of removed kinds. Run by `npm run docs`.
 // `test/cli/reference-pages.test.ts` fails if the committed pages differ.
 
-import { answersOfKinds } from './kind-answers.ts';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { diagnosticsPage } from '../../cli/reference/diagnostics-page.ts';
@@ -16,6 +15,7 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { COMMANDS_PAGE, commandsPage } from './commands-page.ts';
 import { EXAMPLES_PAGE, examplesPage } from './examples-page.ts';
 import { EXPORT_PAGE, withExportTables } from './export-page.ts';
+import { answersOfKinds } from './kind-answers.ts';
 
 const FOLDER = 'docs/reference';
 

@@ -4,13 +4,13 @@
  * for the root of a host.
  */
 
-import { withoutChartLinks } from '../docs/example-charts.ts';
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import manifest from '../../package.json' with { type: 'json' };
 import { hashOfText } from '../../playground/shared-text.ts';
 import { repositoryOf } from '../../runtime/base/text/repository.mjs';
+import { withoutChartLinks } from '../docs/example-charts.ts';
 import { installFolder } from '../setup/install-folder.mjs';
 import { allRows, FOLDER_OF_ROWS } from './all-rows.ts';
 import { NOT_ON_SITE, readContents, START_PAGE } from './contents.ts';

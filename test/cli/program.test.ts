@@ -9,7 +9,10 @@ describe('syncline', () => {
       const [short, long] = [await call(['new', '-h']), await call(['new', '--help'])].map(({ stdout }) => stdout);
       assert.doesNotMatch(short, /Examples:/);
       assert.ok(long.startsWith(short.slice(0, short.lastIndexOf('\n\n'))));
-      assert.ok(long.split('\n').every((line) => line.length <= 100), long);
+      assert.ok(
+        long.split('\n').every((line) => line.length <= 100),
+        long,
+      );
       assert.match(short, /a template: compare-allreduces,.*\n +for a plugin, a category: topology,/s);
       assert.match((await call(['describe', 'straggler'])).stderr, /did you mean `stragglers`/);
     }));

@@ -1,8 +1,7 @@
-import { experimentOfKind } from '../../cli/reference/experiments/experiment-of-kind.ts';
-import { answersOfKinds } from '../../scripts/docs/kind-answers.ts';
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { experimentOfKind } from '../../cli/reference/experiments/experiment-of-kind.ts';
 import { withExports } from '../../cli/reference/exports-page.ts';
 import { withFormats } from '../../cli/reference/formats-page.ts';
 import { withLines } from '../../cli/reference/lines-page.ts';
@@ -10,6 +9,7 @@ import { referencePages } from '../../cli/reference/pages.ts';
 import { withWords } from '../../cli/reference/words-page.ts';
 import { guidePage } from '../../language/docs/guide.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { answersOfKinds } from '../../scripts/docs/kind-answers.ts';
 import { itLong } from '../size.ts';
 
 const FOLDER = 'docs/reference';

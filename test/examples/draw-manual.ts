@@ -2,9 +2,16 @@
 // `test/manual-answers.test.ts` fails if the committed pictures differ.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import {
+  CHARTS_FOLDER,
+  type ChartFile,
+  chartFilesOf,
+  illustratedExamples,
+  illustratedPages,
+  withChartLinks,
+} from '../../scripts/docs/example-charts.ts';
 import { assertRuns } from './assert-claims.ts';
 import { plannedFile } from './planned-file.ts';
-import { CHARTS_FOLDER, type ChartFile, chartFilesOf, illustratedExamples, illustratedPages, withChartLinks } from '../../scripts/docs/example-charts.ts';
 
 rmSync(CHARTS_FOLDER, { recursive: true, force: true });
 mkdirSync(CHARTS_FOLDER);

@@ -1,8 +1,8 @@
-import { pathToFileURL } from 'node:url';
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { bundle } from '../bundles.ts';
 import { inFolder } from '../cli/call-cli.ts';
 import { RINGS } from '../cli/sample-files.ts';
@@ -114,19 +114,22 @@ describe('the library', () => {
   });
 
   for (const flags of [['-e'], ['--input-type=module', '--eval']])
-    itLong(`does not repeat the script of \`node ${flags.join(' ')}\` for a plugin, which takes a written schedule`, () => {
-      const text = `schedule halved { result = 0.5 }
+    itLong(
+      `does not repeat the script of \`node ${flags.join(' ')}\` for a plugin, which takes a written schedule`,
+      () => {
+        const text = `schedule halved { result = 0.5 }
         experiment e { train quadratic([1]) with paced(0.5, schedule: halved) for 1 steps }`;
-      const plugins = [path.resolve('test/released/e900570a/plugin/paced.mjs')];
-      // A repeated script ends at once, so that a failure starts no chain of processes.
-      const program = `if (process.send) process.exit(3);
+        const plugins = [path.resolve('test/released/e900570a/plugin/paced.mjs')];
+        // A repeated script ends at once, so that a failure starts no chain of processes.
+        const program = `if (process.send) process.exit(3);
         import(${JSON.stringify(pathToFileURL(library))})
           .then((library) => library.default.run(${JSON.stringify(text)}, ${JSON.stringify({ plugins })}))
           .then(([{ rows }]) => console.log(String(rows[0].distance)))`;
-      const stdout = execFileSync(process.execPath, [...flags, program], { encoding: 'utf8', timeout: HANG_LIMIT });
-      // This optimizer takes the tanh of the gradient.
-      assert.ok(Math.abs(Number(stdout) - (1 - Math.tanh(1) / 4)) < 1e-12, stdout);
-    });
+        const stdout = execFileSync(process.execPath, [...flags, program], { encoding: 'utf8', timeout: HANG_LIMIT });
+        // This optimizer takes the tanh of the gradient.
+        assert.ok(Math.abs(Number(stdout) - (1 - Math.tanh(1) / 4)) < 1e-12, stdout);
+      },
+    );
 
   itLong('draws charts, and writes quantities with units', async () => {
     const [{ charts }] = await run(RINGS.replace(/}\s*$/, '  chart line(x: size, y: time, title: "Growing rings")\n}'));

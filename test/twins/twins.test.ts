@@ -57,7 +57,9 @@ function observeReports(reportOf: (study: StudyName) => ExperimentReport): Obser
     'test sentence': ofTests.map(({ text }) => text),
     'number of test samples': ofTests[0].data?.nSamples,
     'caution on constants': sentences.filter(({ code }) => code === CONSTANT).length,
-    'caution on overfitting': reportOf('overfit').answer?.sentences?.some(({ code }) => code === 'training/test-disagrees'),
+    'caution on overfitting': reportOf('overfit').answer?.sentences?.some(
+      ({ code }) => code === 'training/test-disagrees',
+    ),
   };
 }
 
@@ -65,7 +67,16 @@ async function observeCommands({ call }: Folder, family: FamilyName, version: Ve
   const weights = await call(['weights', 'studies.syncline', experimentName(family, version, 'single'), ...OPTIONS]);
   const rows = Papa.parse<{ name: string; weight: string }>(weights.stdout.trim(), { header: true }).data;
   const overfit = experimentName(family, version, 'overfit');
-  const explained = await call(['explain', 'studies.syncline', overfit, '--point', '0', '--format', 'json', ...OPTIONS]);
+  const explained = await call([
+    'explain',
+    'studies.syncline',
+    overfit,
+    '--point',
+    '0',
+    '--format',
+    'json',
+    ...OPTIONS,
+  ]);
   const [{ text }] = JSON.parse(explained.stdout).points;
   return {
     weights: rows.map(({ weight }) => rounded(Number(weight))).sort(),
@@ -89,7 +100,9 @@ function fieldsOf({ descriptor, values }: BoundKind<ProblemDescriptor>): readonl
 }
 
 async function problemOf(call: string): Promise<BoundKind<ProblemDescriptor>> {
-  const { run } = await anyExperimentOf(`${FILES['twins.syncline']}experiment e { train ${call} with sgd(0.1) for 1 steps }`);
+  const { run } = await anyExperimentOf(
+    `${FILES['twins.syncline']}experiment e { train ${call} with sgd(0.1) for 1 steps }`,
+  );
   assert.ok(run.sentence === 'train');
   return boundKind(evaluate(run.problem, EMPTY_SCOPE) as KindValue, builtinCatalog) as BoundKind<ProblemDescriptor>;
 }
@@ -105,7 +118,10 @@ describe('twins of built-in problems', () => {
     inFolderWithSharedPlugins(FILES, async (folder) => {
       const { stdout, stderr } = await folder.call(['run', 'studies.syncline', '--format', 'json', ...OPTIONS]);
       assert.ok(stdout, stderr);
-      const reports = stdout.trim().split('\n').map((line): ExperimentReport => JSON.parse(line));
+      const reports = stdout
+        .trim()
+        .split('\n')
+        .map((line): ExperimentReport => JSON.parse(line));
       const found = { written: new Set<string>(), plugin: new Set<string>() };
       for (const [index, family] of FAMILY_NAMES.entries()) {
         const observed: Observations[] = [];
@@ -129,7 +145,8 @@ describe('twins of built-in problems', () => {
     const plugin = await import(pathToFileURL(path.resolve('test/twins/plugin.mjs')).href);
     const missing = { written: new Set<string>(), plugin: new Set<string>() };
     for (const [index, family] of FAMILY_NAMES.entries()) {
-      const callOf = (version: Version): string => FAMILIES[family].calls[version].replace('DATA', BUILT_IN_DATA[family]);
+      const callOf = (version: Version): string =>
+        FAMILIES[family].calls[version].replace('DATA', BUILT_IN_DATA[family]);
       const builtIn = await problemOf(callOf('builtIn'));
       const twins = {
         written: await problemOf(callOf('written')),

@@ -1,7 +1,7 @@
 /** What the checker and the answers say about written problems that would otherwise fail in silence. */
 import assert from 'node:assert/strict';
-import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { defineProblem } from '../../runtime/api/problem.ts';
+import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog, createCatalog } from '../../runtime/plugins/catalog.ts';
 import { inFolder } from '../cli/call-cli.ts';
@@ -14,13 +14,18 @@ const COUNTS = 'problem counts(start: real) {\nstate rate = [start]\nloss = rate
 
 describe('a final loss that is not finite', () => {
   it('leads the answer with its line, and the other metrics keep their values', () =>
-    inFolder({ 'a.syncline': `${COUNTS}\nexperiment e { train counts(-1) with sgd(0.1) for 300 steps }` }, async ({ call }) => {
-      const { answer, rows }: ExperimentReport = JSON.parse((await call(['run', 'a.syncline', '--format', 'json'])).stdout);
-      assert.match(String(answer?.text), /^The final loss is NaN \(line 3: `loss = .*` gave NaN/);
-      const [{ loss, diverged, steps, gradientNorm }] = rows;
-      assert.deepEqual([loss, diverged, steps], [null, 0, 300]);
-      assert.ok(Number(gradientNorm) > 1);
-    }));
+    inFolder(
+      { 'a.syncline': `${COUNTS}\nexperiment e { train counts(-1) with sgd(0.1) for 300 steps }` },
+      async ({ call }) => {
+        const { answer, rows }: ExperimentReport = JSON.parse(
+          (await call(['run', 'a.syncline', '--format', 'json'])).stdout,
+        );
+        assert.match(String(answer?.text), /^The final loss is NaN \(line 3: `loss = .*` gave NaN/);
+        const [{ loss, diverged, steps, gradientNorm }] = rows;
+        assert.deepEqual([loss, diverged, steps], [null, 0, 300]);
+        assert.ok(Number(gradientNorm) > 1);
+      },
+    ));
 
   // Far below 0, the gradient is smaller than at the valid start.
   for (const line of ['vary', 'search'])
@@ -38,7 +43,10 @@ describe('a final loss that is not finite', () => {
     const lines = ['train posterior(gamma) with svgd(0.2, 24) for 200 steps', 'measure particles'];
     const { answer, particles } = await reportOf(gamma, ...lines);
     const nOutside = particles?.[0].rows.filter(([p]) => p < 0).length;
-    assert.match(String(answer?.text), new RegExp(`^${nOutside} of 24 particles are outside.*logarithm.*gives \`p\` =`));
+    assert.match(
+      String(answer?.text),
+      new RegExp(`^${nOutside} of 24 particles are outside.*logarithm.*gives \`p\` =`),
+    );
 
     const ofLogarithm = 'problem gamma {\nstate u = [0]\nloss = sum(exp(u) - 2 * log(exp(u)) - u)\n}';
     const sampled = (await reportOf(ofLogarithm, ...lines)).particles?.[0].rows ?? [];
@@ -50,7 +58,9 @@ describe('a final loss that is not finite', () => {
 describe('the test loss of a written problem', () => {
   it('is only computed at the steps that read it', async () => {
     let nEvaluations = 0;
-    const { experiment } = await runOf('train logisticRegression(blobs) with sgd(0.1) until loss < 0 within 5000 steps');
+    const { experiment } = await runOf(
+      'train logisticRegression(blobs) with sgd(0.1) until loss < 0 within 5000 steps',
+    );
     const original = builtinCatalog.find('problem', 'logisticRegression');
     assert.ok(original);
     const counted = defineProblem({
@@ -96,7 +106,10 @@ describe('integer labels of a written loss', () => {
     await inFolder({ 'a.syncline': text, 't.csv': `a,y\n${rows.join('')}` }, async ({ call }) => {
       await call(['check', '--fix', 'a.syncline']);
       const { stdout } = await call(['check', 'a.syncline']);
-      found = [...stdout.matchAll(/:(\d+):\d+: warning\[(.*)\]/g)].map(([, line, code]) => ({ code, line: Number(line) }));
+      found = [...stdout.matchAll(/:(\d+):\d+: warning\[(.*)\]/g)].map(([, line, code]) => ({
+        code,
+        line: Number(line),
+      }));
     });
     return found;
   }
@@ -150,7 +163,9 @@ describe('the answer of a training', () => {
     }`;
     let found: readonly unknown[] = [];
     await inFolder({ 'a.syncline': text }, async ({ call }) => {
-      const { answer, structuredNotes = [] }: ExperimentReport = JSON.parse((await call(['run', 'a.syncline', '--format', 'json'])).stdout);
+      const { answer, structuredNotes = [] }: ExperimentReport = JSON.parse(
+        (await call(['run', 'a.syncline', '--format', 'json'])).stdout,
+      );
       const isFree = ({ code }: { code: string }): boolean => code === 'training/free-work';
       found = answer?.sentences?.filter(isFree).map(({ role, data }) => [role, data?.work]) ?? [];
       assert.equal(structuredNotes.some(isFree), found.length === 0);

@@ -54,19 +54,32 @@ export const FRAMES: Readonly<Record<Category, string | undefined>> = {
     'repeat 10',
   ),
   workers: lines(`train ${DIGITS} with sgd(lr: 1) across @ for 100 steps`),
-  aggregator: lines(onWorkers('corrupted: 12.5%, attack: signFlip(factor: 5), aggregator: rule'), beside('rule', 'mean')),
+  aggregator: lines(
+    onWorkers('corrupted: 12.5%, attack: signFlip(factor: 5), aggregator: rule'),
+    beside('rule', 'mean'),
+  ),
   attack: lines(onWorkers('corrupted: share, attack: @, aggregator: median'), 'vary share = [0%, 37.5%]'),
   compressor: lines(timed('sgd(lr: 1)', ', compressor: rule, errorFeedback: true'), beside('rule', 'uncompressed')),
   barrier: lines(
     onWorkers('computeTime: 10 ms, stragglers: 1, slowdown: 8, barrier: rule', 'until loss <= 1.2 within 2000 steps'),
     beside('rule', 'synchronous'),
   ),
-  delay: lines('train quadratic([1, 4]) with sgd(lr: 0.08) across workers(4, delay: lag) for 50 steps', beside('lag', 'noDelay')),
+  delay: lines(
+    'train quadratic([1, 4]) with sgd(lr: 0.08) across workers(4, delay: lag) for 50 steps',
+    beside('lag', 'noDelay'),
+  ),
   law: onWorkers('computeTime: @'),
-  group: lines('train posterior(quadratic([1, 1]))', '  with svgd(lr: 0.1, particles: 16, group: @, images: true) for 200 steps'),
+  group: lines(
+    'train posterior(quadratic([1, 1]))',
+    '  with svgd(lr: 0.1, particles: 16, group: @, images: true) for 200 steps',
+  ),
   chart: lines(SWEEP, 'chart @'),
   measurement: undefined,
-  metric: lines('train quadratic([1, 4], noise: 0.5) with sgd(lr: 0.1) for 200 steps', 'measure trace(every: 1)', 'measure @'),
+  metric: lines(
+    'train quadratic([1, 4], noise: 0.5) with sgd(lr: 0.1) for 200 steps',
+    'measure trace(every: 1)',
+    'measure @',
+  ),
   exporter: undefined,
   cause: undefined,
 };

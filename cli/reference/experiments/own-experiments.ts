@@ -11,7 +11,20 @@ const againstRing = (network: string, size = '1 MiB', ring = 'ring'): string =>
 
 const TORUS = `torus(4, 4, ${LINK})`;
 const GATHER = `allgather 16 KiB on switched(16, ${LINK}) using alg`;
-const MACHINES = ['h100', 'a100', 'h200', 'b200', 'gb200', 'mi300x', 'h800', 'gb300', 'l40s', 'rtx3090', 'rtx4090', 'rtx5090'];
+const MACHINES = [
+  'h100',
+  'a100',
+  'h200',
+  'b200',
+  'gb200',
+  'mi300x',
+  'h800',
+  'gb300',
+  'l40s',
+  'rtx3090',
+  'rtx4090',
+  'rtx5090',
+];
 
 const TOPOLOGIES: Experiments = {
   ...each([...MACHINES, 'superpod'], 'allreduce 1 GiB on @ using nccl'),
@@ -24,8 +37,14 @@ const TOPOLOGIES: Experiments = {
 const ALGORITHMS: Experiments = {
   ring: `allreduce 64 MiB on ring(8, ${LINK}) using @`,
   bidirectionalRing: againstRing(`ring(8, ${LINK})`, '64 MiB'),
-  ...each(['ring2d', 'bucket', 'swing', 'multitree', 'multipath', 'treePacking', 'synthesized', 'best'], againstRing(TORUS, '64 MiB')),
-  ...each(['binomialTree', 'doubleBinaryTree', 'recursiveDoubling', 'halvingDoubling', 'direct'], againstRing(`switched(16, ${LINK})`, '16 KiB')),
+  ...each(
+    ['ring2d', 'bucket', 'swing', 'multitree', 'multipath', 'treePacking', 'synthesized', 'best'],
+    againstRing(TORUS, '64 MiB'),
+  ),
+  ...each(
+    ['binomialTree', 'doubleBinaryTree', 'recursiveDoubling', 'halvingDoubling', 'direct'],
+    againstRing(`switched(16, ${LINK})`, '16 KiB'),
+  ),
   ...each(['nvlsTree', 'nvlsChain'], againstRing('h100(2)', '64 MiB', 'ring(channels: 8)')),
   hierarchical: againstRing('h100(8)', '1 MiB', 'ring(channels: 8)'),
   nccl: 'allreduce 1 GiB on h100(2) using @',
@@ -38,18 +57,23 @@ const ALGORITHMS: Experiments = {
 };
 
 const onNodes = (nodes: number): string => plan('@', 'parallel(zero: 3)', `h100(${nodes})`);
-const withExperts = (nodes: number): string => plan('@', 'parallel(zero: 3, expert: 8, recompute: all)', `h100(${nodes})`);
+const withExperts = (nodes: number): string =>
+  plan('@', 'parallel(zero: 3, expert: 8, recompute: all)', `h100(${nodes})`);
 
 const WORKLOADS: Experiments = {
   ...each(['transformer', 'llama3_1b', 'llama3_3b', 'qwen3_4b'], onNodes(1)),
   ...each(['llama2_7b', 'llama3_8b', 'llama2_13b', 'qwen3_8b', 'qwen3_14b', 'qwen25_7b', 'mistral7b'], onNodes(8)),
-  ...each(['llama2_70b', 'llama3_70b', 'qwen25_72b', 'qwen3_32b', 'gpt3_175b'], plan('@', 'parallel(zero: 3, recompute: all)', 'h100(32)')),
+  ...each(
+    ['llama2_70b', 'llama3_70b', 'qwen25_72b', 'qwen3_32b', 'gpt3_175b'],
+    plan('@', 'parallel(zero: 3, recompute: all)', 'h100(32)'),
+  ),
   llama3_405b: plan('@', 'parallel(zero: 3, tensor: 8, recompute: all)', 'h100(128)'),
   ...each(['mixtral8x7b', 'qwen3_30b'], withExperts(8)),
   ...each(['qwen3_235b', 'deepseekV3'], withExperts(128)),
   fromNcclInspector:
     'allreduce fromNcclInspector("./measurements/resnet50-inspector.jsonl", forward: 30 ms, backward: 60 ms) on a100(1) using nccl',
-  fromProfile: 'allreduce fromProfile("./measurements/traces/rank-0.json") on switched(4, bandwidth: 25 GB/s) using ring',
+  fromProfile:
+    'allreduce fromProfile("./measurements/traces/rank-0.json") on switched(4, bandwidth: 25 GB/s) using ring',
 };
 
 const neural = (layers: string): string =>
@@ -67,26 +91,40 @@ const LAYERS: Experiments = {
   augmentation: neural('@, dense(49, 64), activation, dense(64, 10)').replace('100 steps', '400 steps'),
 };
 
-const sampled = (problem: string, lr = 0.1): string => `train ${problem} with svgd(lr: ${lr}, particles: 16) for 200 steps`;
+const sampled = (problem: string, lr = 0.1): string =>
+  `train ${problem} with svgd(lr: ${lr}, particles: 16) for 200 steps`;
 const ENERGY = 'ebm(adam(lr: 0.01), svgd(lr: 0.3, particles: 24), sweeps: 5, batch: 16)';
 const LEARNED_ENERGY = lines(
   'train energyNetwork(gaussianMixture(modes: 2, radius: 2), hidden: 16, base: 2, grid: 24)',
   '  with ebm(adam(lr: 0.02, schedule: cosine), svgd(lr: 0.3, particles: 24), sweeps: 5)',
   '  for 300 steps',
 );
-const GOSSIP = lines(`train consensus with method on ring(16, ${LINK})`, '  until relativeError <= 0.01 within 20_000 steps');
+const GOSSIP = lines(
+  `train consensus with method on ring(16, ${LINK})`,
+  '  until relativeError <= 0.01 within 20_000 steps',
+);
 
 const PROBLEMS: Experiments = {
   streamingPca: 'train @ with sgd(lr: 0.005) for 2000 steps',
   principalComponent: 'train @ with sgd(lr: 0.005) for 500 steps',
   quadratic: 'train @ with sgd(lr: 0.1) for 50 steps',
   kernelDensity: sampled('@'),
-  ...each(['gaussianMixture', 'circles'], lines('train @ with svgd(lr: 0.1, particles: 16) for length steps', 'vary length = [1, 300]', 'maximize logDensity')),
+  ...each(
+    ['gaussianMixture', 'circles'],
+    lines(
+      'train @ with svgd(lr: 0.1, particles: 16) for length steps',
+      'vary length = [1, 300]',
+      'maximize logDensity',
+    ),
+  ),
   posterior: sampled('@', 0.01),
   doubleWellCluster: sampled('@', 0.01),
   scaledEnergy: lines('train @', `  with ${ENERGY} for 100 steps`),
   energyNetwork: LEARNED_ENERGY,
-  imageEnergy: lines('train @', '  with ebm(adam(lr: 0.05), svgd(lr: 0.1, particles: 8), sweeps: 2, batch: 16) for 60 steps'),
+  imageEnergy: lines(
+    'train @',
+    '  with ebm(adam(lr: 0.05), svgd(lr: 0.1, particles: 8), sweeps: 2, batch: 16) for 60 steps',
+  ),
   randomFeatures: 'train @ with optimizedFeatures(16) for 200 steps',
   teacherStudent: 'train @ with normDependent(lr: 0.4) for 500 steps',
   uvToy: 'train @ with labelNoise(lr: 0.1, sigma: 0.5) for 2000 steps',
@@ -97,7 +135,10 @@ const PROBLEMS: Experiments = {
 };
 
 const gossiping = (optimizer: string): string =>
-  lines(`train ${DIGITS} with ${optimizer}`, `  across workers(8, computeTime: 10 ms) on ring(8, ${LINK}) for 400 steps`);
+  lines(
+    `train ${DIGITS} with ${optimizer}`,
+    `  across workers(8, computeTime: 10 ms) on ring(8, ${LINK}) for 400 steps`,
+  );
 
 const DEEP = 'deepNetwork(16, data: digits, batch: 16)';
 
@@ -109,10 +150,17 @@ const OPTIMIZERS: Experiments = {
   lion: `train ${DIGITS} with lion(lr: 0.01) for 200 steps`,
   rmsProp: `train ${DIGITS} with rmsProp(lr: 0.01) for 200 steps`,
   asyncMomentum: 'train streamingPca(4, 3, 2, 1) with @ for 5000 steps',
-  feedbackAlignment: 'train twoLayerNetwork(gaussianRegression(samples: 30), hidden: 32) with feedbackAlignment(lr: 0.2) for 200 steps',
-  optimizedFeatures: 'train randomFeatures(16, period: 8, gamma: 0.2, batch: 0) with optimizedFeatures(16) for 200 steps',
-  labelNoise: lines('train uvToy with labelNoise(lr: 0.1, sigma: sigma) for 4000 steps', 'vary sigma = [0, 0.5]', 'minimize sharpness'),
-  normDependent: 'train teacherStudent(students: 6, teachers: 2, features: 3) with normDependent(lr: 0.4) for 500 steps',
+  feedbackAlignment:
+    'train twoLayerNetwork(gaussianRegression(samples: 30), hidden: 32) with feedbackAlignment(lr: 0.2) for 200 steps',
+  optimizedFeatures:
+    'train randomFeatures(16, period: 8, gamma: 0.2, batch: 0) with optimizedFeatures(16) for 200 steps',
+  labelNoise: lines(
+    'train uvToy with labelNoise(lr: 0.1, sigma: sigma) for 4000 steps',
+    'vary sigma = [0, 0.5]',
+    'minimize sharpness',
+  ),
+  normDependent:
+    'train teacherStudent(students: 6, teachers: 2, features: 3) with normDependent(lr: 0.4) for 500 steps',
   manifoldNetwork: 'train deepNetwork(32, 16, data: digits) with @ for 3 steps',
   localSgd: lines(timed('method'), 'vary method = [localSgd(lr: 1), sgd(lr: 1)]'),
   diloco: timed('@'),
@@ -124,7 +172,10 @@ const OPTIMIZERS: Experiments = {
   sparseLoCo: timed('sparseLoCo(adamw(lr: 0.03))'),
   deMo: timed('deMo(lr: 0.03)'),
   ef21: timed('ef21(sgd(lr: 1), topK(5%))'),
-  clipped: lines('train quadratic([1, 40]) with method for 100 steps', 'vary method = [clipped(sgd(lr: 0.04), maxNorm: 1), sgd(lr: 0.04)]'),
+  clipped: lines(
+    'train quadratic([1, 40]) with method for 100 steps',
+    'vary method = [clipped(sgd(lr: 0.04), maxNorm: 1), sgd(lr: 0.04)]',
+  ),
   gossipSgd: gossiping('gossipSgd(lr: 1)'),
   adPsgd: gossiping('adPsgd(lr: 1)'),
   svgd: sampled('posterior(quadratic([1, 4]))'),
@@ -134,7 +185,10 @@ const OPTIMIZERS: Experiments = {
     '  across workers(10, corrupted: 20%, attack: signFlip(factor: 3)) for 100 steps',
     'vary method = [bgmd(lr: 1, memory: own), sgd(lr: 1)]',
   ),
-  continuizedNesterov: lines('train quadratic(dimension: 10, condition: 100) with method for 200 steps', beside('method', 'sgd(lr: 1)')),
+  continuizedNesterov: lines(
+    'train quadratic(dimension: 10, condition: 100) with method for 200 steps',
+    beside('method', 'sgd(lr: 1)'),
+  ),
   randomizedGossip: GOSSIP.replace('method', '@'),
   continuizedGossip: lines(GOSSIP, beside('method', 'randomizedGossip')),
   descentAscent: 'train minMax(1, convexity: 0.5) with @ for 200 steps',
@@ -142,7 +196,8 @@ const OPTIMIZERS: Experiments = {
   dadam3: `train minMax(1, spread: 1) with @ on ring(4, ${LINK}) for 500 steps`,
 };
 
-const regression = (data: string): string => `train leastSquares(${data}, intercept: true) with sgd(lr: 0.3) for 100 steps`;
+const regression = (data: string): string =>
+  `train leastSquares(${data}, intercept: true) with sgd(lr: 0.3) for 100 steps`;
 
 const DATASETS: Experiments = {
   gaussianRegression: regression('@'),
@@ -162,7 +217,12 @@ const overlaid = (measurement: string): string =>
     `chart line(x: size, y: time, xScale: log, yScale: log, overlay: ${measurement})`,
   );
 
-const PARTICLES = lines('train gaussianMixture with svgd(lr: lr) for 200 steps', 'vary lr = [0.03, 0.1]', 'measure particles', 'measure field');
+const PARTICLES = lines(
+  'train gaussianMixture with svgd(lr: lr) for 200 steps',
+  'vary lr = [0.03, 0.1]',
+  'measure particles',
+  'measure field',
+);
 
 /** By category, and then by name. */
 export const OWN_EXPERIMENTS: Readonly<Record<string, Experiments>> = {
@@ -185,22 +245,35 @@ export const OWN_EXPERIMENTS: Readonly<Record<string, Experiments>> = {
   },
   schedule: {
     constantRate: 'train quadratic([1, 4]) with sgd(lr: 0.2, schedule: @) for 20 steps',
-    piecewise: lines('train quadratic([1, 4], noise: 0.5) with sgd(lr: 0.2, schedule: rate) for 2000 steps', beside('rate', 'constantRate'), 'repeat 10'),
-    warmup: lines('train quadratic([1, 4]) with sgd(lr: 0.1, schedule: rate) for 100 steps', beside('rate', 'constantRate')),
+    piecewise: lines(
+      'train quadratic([1, 4], noise: 0.5) with sgd(lr: 0.2, schedule: rate) for 2000 steps',
+      beside('rate', 'constantRate'),
+      'repeat 10',
+    ),
+    warmup: lines(
+      'train quadratic([1, 4]) with sgd(lr: 0.1, schedule: rate) for 100 steps',
+      beside('rate', 'constantRate'),
+    ),
   },
   workers: { workers: timed('sgd(lr: 1)') },
   aggregator: {
     mean: onWorkers('aggregator: @'),
-    majority: lines(`train ${DIGITS} with sgd(lr: 0.02)`, '  across workers(9, compressor: signs, aggregator: @) for 100 steps'),
+    majority: lines(
+      `train ${DIGITS} with sgd(lr: 0.02)`,
+      '  across workers(9, compressor: signs, aggregator: @) for 100 steps',
+    ),
   },
   attack: {
     noAttack: onWorkers('attack: @'),
-    ...each(['additive', 'littleIsEnough', 'mimic'], lines(
-      'train quadratic([1, 4], noise: 1, minimumSpread: 1) with sgd(lr: 0.05)',
-      '  across workers(8, corrupted: share, attack: @, aggregator: median) for 200 steps',
-      'vary share = [0%, 37.5%]',
-      'repeat 10',
-    )),
+    ...each(
+      ['additive', 'littleIsEnough', 'mimic'],
+      lines(
+        'train quadratic([1, 4], noise: 1, minimumSpread: 1) with sgd(lr: 0.05)',
+        '  across workers(8, corrupted: share, attack: @, aggregator: median) for 200 steps',
+        'vary share = [0%, 37.5%]',
+        'repeat 10',
+      ),
+    ),
   },
   compressor: {
     uncompressed: timed('sgd(lr: 1)', ', compressor: @'),
@@ -217,7 +290,10 @@ export const OWN_EXPERIMENTS: Readonly<Record<string, Experiments>> = {
     fromNcclTests: onWorkers('computeTime: fromNcclTests("./measurements/repetitions.json", 10 ms)'),
   },
   group: {
-    ...each(['permutations', 'product'], 'train doubleWellCluster with svgd(lr: 0.01, particles: 4, group: @) for 20 steps'),
+    ...each(
+      ['permutations', 'product'],
+      'train doubleWellCluster with svgd(lr: 0.01, particles: 4, group: @) for 20 steps',
+    ),
     trivial: 'train posterior(quadratic([1, 1])) with svgd(lr: 0.1, particles: 16, group: @) for 200 steps',
   },
   chart: {
@@ -232,7 +308,10 @@ export const OWN_EXPERIMENTS: Readonly<Record<string, Experiments>> = {
     ),
   },
   measurement: {
-    fromCsv: lines(SWEEP, 'chart line(x: size, y: time, series: alg, overlay: fromCsv("./measurements/astra-sim-ring.csv"))'),
+    fromCsv: lines(
+      SWEEP,
+      'chart line(x: size, y: time, series: alg, overlay: fromCsv("./measurements/astra-sim-ring.csv"))',
+    ),
     fromNcclTests: overlaid('fromNcclTests("./measurements/a100-8.txt")'),
     fromNcclInspector: overlaid('fromNcclInspector("./measurements/resnet50-inspector.jsonl")'),
   },

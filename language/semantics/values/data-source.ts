@@ -1,9 +1,10 @@
 /** Finds the call that reads the file of a data set, so that a finding and its fixes apply there. */
-import { nodesIn } from '../../syntax/walk-tree.ts';
-import { referredName } from '../names/referred-name.ts';
+
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import * as ast from '../../generated/ast.ts';
+import { nodesIn } from '../../syntax/walk-tree.ts';
 import { descriptorOfCall, paramOfArgument } from '../expectation.ts';
+import { referredName } from '../names/referred-name.ts';
 import { wholeModel } from '../names/visible-declarations.ts';
 import { type Origin, type OriginOptions, originsOf } from './origins.ts';
 
@@ -19,7 +20,9 @@ export function dataSourceOf(
   const sourcesOf = (start: Origin, depth: number): readonly ast.Call[] =>
     originsOf(start, { items }).flatMap((origin) => {
       const call = origin.node;
-      const named = dataNamedBy(call).flatMap((data) => (depth > MAX_DEPTH ? [] : sourcesOf({ node: data }, depth + 1)));
+      const named = dataNamedBy(call).flatMap((data) =>
+        depth > MAX_DEPTH ? [] : sourcesOf({ node: data }, depth + 1),
+      );
       const descriptor = ast.isCall(call) && descriptorOfCall(call, catalog);
       if (!descriptor || !ast.isCall(call) || depth > MAX_DEPTH) return named;
       const ofArguments = call.args.flatMap((argument) => {

@@ -4,18 +4,18 @@
  * here.
  */
 
-import { catalogWith } from './catalog-with.ts';
-import { descriptorOf } from '../../bodies/kind-of-value.ts';
 import { writeSync } from 'node:fs';
 import { serialize } from 'node:v8';
 import type { AnyDescriptor } from '../../api/descriptor.ts';
 import type { FunctionDescriptor } from '../../api/function.ts';
+import { descriptorOf } from '../../bodies/kind-of-value.ts';
 import { builtinCatalog } from '../../plugins/catalog.ts';
 import { checkedResult } from '../../sdk/validation/check-function.ts';
 import type { PluginContent } from '../../sdk/validation/check-plugin.ts';
 import { dataOfFault, PluginFault, threw, thrownText } from '../../sdk/validation/plugin-fault.ts';
 import { loadLargeFiles } from '../files/load-large-files.ts';
 import { endWithParent } from '../process/end-with-parent.ts';
+import { catalogWith } from './catalog-with.ts';
 import { createPluginLoader } from './load-plugin.ts';
 import { pluginPaths } from './plugin-paths.ts';
 import {

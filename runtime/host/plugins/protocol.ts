@@ -1,10 +1,10 @@
 /** Messages between the language server and the process of a plugin. */
 
 import type { Body } from '../../api/body.ts';
-import { bodyOfDescriptor } from '../../bodies/kind-of-value.ts';
 import type { AnyDescriptor, BoundKind, Category } from '../../api/descriptor.ts';
 import type { FunctionDescriptor } from '../../api/function.ts';
 import type { PluginRef } from '../../api/plugin.ts';
+import { bodyOfDescriptor } from '../../bodies/kind-of-value.ts';
 import { type FaultData, PluginFault } from '../../sdk/validation/plugin-fault.ts';
 import { type MethodCall, withoutMethods } from './result-methods.ts';
 
@@ -84,7 +84,10 @@ export function packed(value: unknown, refOf: (kind: AnyDescriptor) => PluginRef
     const ref = refOf(descriptor);
     const { category, name } = descriptor;
     const body = bodyOfDescriptor(descriptor);
-    return { $kind: { category, name, label, ...(ref && { ref }), ...(body && { body }) }, values: packed(values, refOf) };
+    return {
+      $kind: { category, name, label, ...(ref && { ref }), ...(body && { body }) },
+      values: packed(values, refOf),
+    };
   }
   return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, packed(inner, refOf)]));
 }

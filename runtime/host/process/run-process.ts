@@ -1,10 +1,11 @@
 /**
  * Starts the process for runs, and describes why it ended. Uses `fork`, because an editor may have no `node` command.
  */
-import { inheritedFlags } from './inherited-flags.ts';
+
 import { type ChildProcess, fork } from 'node:child_process';
 import { answersOf, FORKED } from './answer-stream.ts';
 import { errorLineOf } from './error-line.ts';
+import { inheritedFlags } from './inherited-flags.ts';
 import { PROGRESS_PIPE } from './progress-pipe.ts';
 import type { RunRequest } from './run-request.ts';
 

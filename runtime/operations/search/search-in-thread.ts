@@ -27,7 +27,9 @@ export function recordOf(
       const stopped = limit && find(limitedId(id, limit), point);
       return stopped ? { ...stopped, id } : find(id, point);
     });
-  const record = createExperimentRun(trial, catalog, { ...options, isTrial, runPoint, finishedRecord }).recordAt(repeat);
+  const record = createExperimentRun(trial, catalog, { ...options, isTrial, runPoint, finishedRecord }).recordAt(
+    repeat,
+  );
   return record.type === 'summary' && record.isStopped ? { ...record, id: limitedId(record.id, limit) } : record;
 }
 

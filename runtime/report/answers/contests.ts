@@ -9,7 +9,10 @@ export interface Contest {
 }
 
 /** The leader under each condition, as the comparison or the search has named it. */
-export function contestsOf({ comparison, searches = [] }: ExperimentReport, points: readonly FinishedPoint[]): readonly Contest[] {
+export function contestsOf(
+  { comparison, searches = [] }: ExperimentReport,
+  points: readonly FinishedPoint[],
+): readonly Contest[] {
   if (points.length === 1) return [{ leader: points[0], rivals: [] }];
   const named =
     comparison?.criteria[0].conditions.map(({ at, ranking }) => ({ at, values: ranking.at(0)?.point })) ??

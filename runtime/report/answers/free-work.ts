@@ -20,7 +20,9 @@ export function withFreeWork(report: ExperimentReport, points: readonly Finished
   const warnings = TIMED_WORK.flatMap((work) => warningOn(work, comparison, points) ?? []);
   if (warnings.length === 0) return report;
   const kept = givenNotes(report).filter(
-    (note) => typeof note === 'string' || !warnings.some(({ data }) => note.code === FREE_WORK && note.data?.work === data?.work),
+    (note) =>
+      typeof note === 'string' ||
+      !warnings.some(({ data }) => note.code === FREE_WORK && note.data?.work === data?.work),
   );
   // The fields keep their order, so that a stored report is written again with the same bytes.
   const fields = { ...report, notes: undefined, structuredNotes: undefined, ...noteFields(kept) };
@@ -28,7 +30,11 @@ export function withFreeWork(report: ExperimentReport, points: readonly Finished
   return { ...(rest as unknown as ExperimentReport), answer: withSentences(report.answer, warnings) };
 }
 
-function warningOn(work: TimedWork, { criteria }: ReportComparison, points: readonly FinishedPoint[]): Note | undefined {
+function warningOn(
+  work: TimedWork,
+  { criteria }: ReportComparison,
+  points: readonly FinishedPoint[],
+): Note | undefined {
   const rankings = criteria.filter(({ quantity }) => quantity.unit === 's').flatMap(({ conditions }) => conditions);
   for (const { ranking } of rankings) {
     const candidates = ranking.map(({ name, point }) => {

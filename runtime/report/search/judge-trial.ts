@@ -1,6 +1,5 @@
 /** The outcome of a run for its search: the values of the goals, and by how much it missed the condition of `until`. */
 
-import { hasNonFiniteLoss } from '../../base/notes/non-finite-loss.ts';
 import type { Expr } from '../../api/expr.ts';
 import { stopConditionOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
@@ -8,6 +7,7 @@ import { asNumber, EvaluationError, evaluate } from '../../base/expr/evaluate.ts
 import { normalForm } from '../../base/expr/normal-form.ts';
 import { groupAt } from '../../base/expr/row-at.ts';
 import { subexpressions } from '../../base/expr/walk.ts';
+import { hasNonFiniteLoss } from '../../base/notes/non-finite-loss.ts';
 import type { Outcome } from '../../search/scores.ts';
 import { type Assessment, assess } from '../claims/assess.ts';
 import { collectResults, type Results } from '../results/results.ts';

@@ -1,12 +1,13 @@
 /** The note of a run whose final loss is NaN or infinite, although its weights are finite. */
-import type { Training } from './start-training.ts';
+
 import type { Note } from '../../api/note.ts';
 import type { Problem, ProblemMetric } from '../../api/problem.ts';
 import type { BodyFault } from '../../api/run.ts';
 import type { TrainingResult } from '../../api/training.ts';
-import { descriptionNote } from '../../base/notes/note.ts';
 import { NOT_FINITE } from '../../base/notes/non-finite-loss.ts';
+import { descriptionNote } from '../../base/notes/note.ts';
 import { writeMeasured } from '../methods/measured-figures.ts';
+import type { Training } from './start-training.ts';
 
 /** Finds the statement of a written loss that gives a number that is not finite at these weights. */
 export type LocateLoss = (x: Float64Array, training: Training) => BodyFault | undefined;

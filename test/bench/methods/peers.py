@@ -266,7 +266,7 @@ def tune() -> Metrics:
             i = r.integers(len(X), size=32)
             W -= lr * step(X[i].T @ (softmax(X[i] @ W) - Y[i]) / 32)
             if s % 15 == 0:
-                out = evaluate(lambda A: A @ W, X, Y, T, t)
+                out = evaluate(lambda A, W=W: A @ W, X, Y, T, t)
         return out[0]
 
     rates = np.logspace(-4, 2, 13)

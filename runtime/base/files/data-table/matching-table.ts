@@ -2,12 +2,13 @@
  * Reads a further table with the columns of a training table. It can have a single row, so the training table decides
  * what would otherwise be guessed: the header, the types of the columns, and ambiguous decimal marks.
  */
-import { readFrame } from './read-frame.ts';
+
 import { groupBy } from '../../group-by.ts';
 import { FileError } from '../file-error.ts';
 import type { TableColumn } from '../read-table.ts';
 import { createNumberMatcher, decimalMarkOf, type MatchedNumbers } from './matching-numbers.ts';
 import { createDataTableReader, type DataTable } from './read-data-table.ts';
+import { readFrame } from './read-frame.ts';
 
 export interface TrainingColumns {
   readonly table: DataTable;

@@ -1,6 +1,7 @@
 /** Opens a Parquet file with hyparquet, which is loaded at its first use. */
-import { durationUnits } from './duration-units.ts';
+
 import type { FileMetaData, SchemaTree } from 'hyparquet';
+import { durationUnits } from './duration-units.ts';
 
 export type Row = Readonly<Record<string, unknown>>;
 
@@ -39,7 +40,11 @@ export async function openParquet(bytes: Uint8Array): Promise<ParquetFile> {
   const units = durationUnits(metadata);
   const columns = parquetSchema(metadata)
     .children.filter(({ element: { name } }) => !index.includes(name) && !/^__index_level_\d+__$/.test(name))
-    .map((column) => ({ name: column.element.name, precision: precisionOf(column), unit: units.get(column.element.name) ?? timeUnitOf(column) }));
+    .map((column) => ({
+      name: column.element.name,
+      precision: precisionOf(column),
+      unit: units.get(column.element.name) ?? timeUnitOf(column),
+    }));
   return {
     columns,
     nRows: Number(metadata.num_rows),

@@ -67,18 +67,28 @@ describe('a search whose best setting fails with fresh seeds', () => {
 
 describe('the curves of a tuning', () => {
   const tuned = (problem: string, ...lines: string[]) =>
-    runOf(`train ${problem} with m for 200 steps`, 'vary m = [sgd(lr), adam(lr)]', 'search lr = [0.01, 0.1]', 'minimize loss', ...lines);
+    runOf(
+      `train ${problem} with m for 200 steps`,
+      'vary m = [sgd(lr), adam(lr)]',
+      'search lr = [0.01, 0.1]',
+      'minimize loss',
+      ...lines,
+    );
 
   for (const problem of ['softmaxRegression(iris)', 'softmaxRegression(iris, batch: 4)'])
     it(`are coarse for the trials of ${problem}, and whole for its winners`, async () => {
       const plain = await tuned(problem);
       const whole = await tuned(problem, 'chart line(x: step, y: loss, series: m)');
-      const [trials, ofChart] = [plain, whole].map(({ records }) => summariesOf(records).filter(({ isFresh }) => !isFresh));
+      const [trials, ofChart] = [plain, whole].map(({ records }) =>
+        summariesOf(records).filter(({ isFresh }) => !isFresh),
+      );
       assert.deepEqual(
         trials.map(({ id, metrics }) => [id, metrics]),
         ofChart.map(({ id, metrics }) => [id, metrics]),
       );
-      assert.ok(trials.every(({ course }, i) => 2 * Number(course?.steps.length) < Number(ofChart[i].course?.steps.length)));
+      assert.ok(
+        trials.every(({ course }, i) => 2 * Number(course?.steps.length) < Number(ofChart[i].course?.steps.length)),
+      );
       const [report, expected] = [plain, whole].map(({ records }) => createReport(plain.experiment, records));
       assert.deepEqual([report.answer, report.charts[0]], [expected.answer, expected.charts[0]]);
     });

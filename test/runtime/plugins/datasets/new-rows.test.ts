@@ -8,7 +8,8 @@ import { encodeNewRows } from '../../../../runtime/plugins/datasets/from-csv/new
 
 const choiceOf = (file: string): Choice => ({ file, label: 'y', standardized: false }) as Choice;
 
-const tableOf = (words: readonly string[]): string => `n,word,y\n${words.map((word, i) => `${i},${word},${i}.5\n`).join('')}`;
+const tableOf = (words: readonly string[]): string =>
+  `n,word,y\n${words.map((word, i) => `${i},${word},${i}.5\n`).join('')}`;
 
 function featuresOf(training: string, rows: string, isFrame = false): readonly (readonly number[])[] {
   const { features, nSamples, nFeatures } = encodeNewRows(choiceOf(training), rows, isFrame).samples;
@@ -43,7 +44,8 @@ describe('new rows', () => {
   });
 
   it('keep the unit of Parquet durations', async () => {
-    const read = async (name: string) => parquetTable(await openParquet(readFileSync(`test/fixtures/durations/${name}`)));
+    const read = async (name: string) =>
+      parquetTable(await openParquet(readFileSync(`test/fixtures/durations/${name}`)));
     const [training, rows] = [await read('microseconds.parquet'), await read('nanoseconds.parquet')];
     assert.match(training, /\d us,/);
     const nanoseconds = Number(/(\d+) ns/.exec(rows)?.[1]);
