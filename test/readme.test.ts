@@ -39,8 +39,8 @@ describe('the README', () => {
       const page = readFileSync(file, 'utf8');
       const text = file === 'README.md' ? blocksOf(page, 'syncline')[0] : page;
       return inFolder({ 'a.syncline': text }, async ({ call }) => {
-        const { stdout, stderr } = await call(['run', 'a.syncline', study, '--tune', '--format', 'json']);
-        assert.match(JSON.parse(stdout).answer.text, /^`fewerRounds` reaches a loss of 0\.7 first/, stderr);
+        const { stdout } = await call(['run', 'a.syncline', study, '--tune', '--format', 'json']);
+        assert.match(JSON.parse(stdout).answer.text, /^After tuning, `?fewerRounds`? .*reaches a loss of 0\.7 first/);
       });
     });
   }

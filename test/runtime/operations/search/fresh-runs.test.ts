@@ -65,6 +65,23 @@ describe('a search whose best setting fails with fresh seeds', () => {
   });
 });
 
+describe('a search whose best setting has equal results with two seeds', () => {
+  it('measures it with all fresh seeds, and drops it if some diverge', async () => {
+    // A rate of 1 ends at exactly 0 from a start below 1.5, and diverges from the others.
+    const { experiment, records } = await runOf(
+      `problem wall {
+        state w = 1.5 * normal(1)
+        loss = 0.5 * w[0] ^ 2 + 20 * max(abs(w[0]) - 1.5, 0) ^ 2
+      }`,
+      'train wall with sgd(k) for 30 steps',
+      'search k = [0.01, 0.04, 1]',
+      'minimize loss',
+    );
+    assert.deepEqual(measuredOf(records), [1, 0.04]);
+    assert.match(String(createReport(experiment, records).answer?.text), /`k = 0.04` replaces `k = 1`/);
+  });
+});
+
 describe('the curves of a tuning', () => {
   const tuned = (problem: string, ...lines: string[]) =>
     runOf(
