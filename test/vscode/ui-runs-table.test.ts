@@ -321,7 +321,8 @@ describe('the table of runs', () => {
 
   it('says who reaches the loss first, and what a lower latency does to each method', async () => {
     await run(overNetwork('20 ms'));
-    await frameWith('text=/localSgd reaches a loss of .* first: .*one seed/');
+    const verdict = await frameWith('text=/localSgd reaches a loss of .* first/');
+    await verdict.getByText(/^One seed/).waitFor();
     await workbench.shoot('verdict');
     await run(overNetwork('2 ms'));
     await frameWith('text=earlier run');
