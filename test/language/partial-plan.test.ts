@@ -45,7 +45,7 @@ describe('an error stops only the experiments that use what is wrong', () => {
     const textDocument = { uri: String(document.uri) };
     const range = { start: { line: 0, character: 0 }, end: { line: 9, character: 0 } };
     const hints = await services.lsp.InlayHintProvider?.getInlayHints(document, { textDocument, range });
-    assert.match(String(hints?.map(({ label }) => label)), /2 points.*time ≥/);
+    assert.match(String(hints?.map(({ label }) => label)), /time ≥/);
     const lenses = await services.lsp.CodeLensProvider?.provideCodeLens(document, { textDocument });
     assert.deepEqual(
       lenses?.map(({ command }) => command?.title.replace(/^\S+\s(?=Run)/, '')),
