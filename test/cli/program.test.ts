@@ -13,7 +13,7 @@ describe('syncline', () => {
         long.split('\n').every((line) => line.length <= 100),
         long,
       );
-      assert.match(short, /a template: compare-allreduces,.*\n +for a plugin, a category: topology,/s);
+      assert.match(short, /a template: "compare-allreduces",.*\n +for a plugin, a category: "topology",/s);
       assert.match((await call(['describe', 'straggler'])).stderr, /did you mean `stragglers`/);
     }));
 
