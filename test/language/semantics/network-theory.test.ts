@@ -43,7 +43,7 @@ describe('label noise', () => {
       experiment c { train softmaxRegression(iris) with labelNoise(lr: 0.1, sigma: 0.3) for 10 steps }
                                                                                    ^^^ optimizer/problem-mismatch found 3 classes
       experiment d { train quadratic(2, 1) with labelNoise(lr: 0.1) for 10 steps }
-                                                ^^^^^^^^^^^^^^^^^^^ optimizer/problem-mismatch needs labelled samples
+                                                ^^^^^^^^^^^^^^^^^^^ optimizer/problem-mismatch needs labels that it can change
     `));
 
   it('causes a warning for steps that are unstable at the flattest minimum, whose bound grows with the momentum', () =>
@@ -73,6 +73,6 @@ describe('teacher and student', () => {
       experiment a { train twoLayerNetwork(digits) with normDependent(lr: 0.1) for 10 steps }
                                                         ^^^^^^^^^^^^^^^^^^^^^^ optimizer/problem-mismatch needs the neurons of one hidden layer
       experiment b { train teacherStudent with labelNoise(lr: 0.1) for 10 steps }
-                                               ^^^^^^^^^^^^^^^^^^^ optimizer/problem-mismatch needs labelled samples
+                                               ^^^^^^^^^^^^^^^^^^^ optimizer/problem-mismatch needs labels that it can change
     `));
 });

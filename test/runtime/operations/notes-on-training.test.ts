@@ -13,9 +13,12 @@ it('training names the algorithm that `best` has chosen, and what its times leav
     vary size = [4 kB, 4 GB]
     vary time = [0 s, 1 ms]
   }`);
-  const { rows, notes } = createReport(experiment, [...runExperiment(experiment, builtinCatalog)]);
+  const { rows, notes, answer } = createReport(experiment, [...runExperiment(experiment, builtinCatalog)]);
   assert(rows.every(({ chosen }) => typeof chosen === 'string' && chosen !== ''));
-  assert.equal(notes?.length, 2);
-  assert.equal(notes[0], 'compressing gradients takes no time, as set by `compressionTime` (2 of 4 runs, with `0 s`)');
-  assert.match(notes[1], /torus routing/);
+  assert.equal(notes?.length, 1);
+  assert.match(notes[0], /torus routing/);
+  assert.match(
+    String(answer?.text),
+    /times are not comparable, .* only for `1 ms`\. With `0 s`, compressing gradients takes no time, as set by `compressionTime`/,
+  );
 });

@@ -177,11 +177,11 @@ describe('a training run', () => {
     expectIssues(`
       experiment a {
         train minMax(1) with labelNoise(lr: 0.05) for 12 steps
-                             ^^^^^^^^^^^^^^^^^^^^ optimizer/problem-mismatch \`labelNoise\` needs labelled samples, which \`minMax\` does not have
+                             ^^^^^^^^^^^^^^^^^^^^ optimizer/problem-mismatch \`labelNoise\` needs labels that it can change, which \`minMax\` does not have
       }
       experiment b {
         train game with labelNoise(lr: 0.05) for 12 steps
-                        ^^^^^^^^^^^^^^^^^^^^ optimizer/problem-mismatch needs labelled samples, which \`quadratic\` does not have (at game = quadratic(1))
+                        ^^^^^^^^^^^^^^^^^^^^ optimizer/problem-mismatch needs labels that it can change, which \`quadratic\` does not have (at game = quadratic(1))
         vary game = [quadratic(1), leastSquares(gaussianRegression)]
       }
     `));
