@@ -13,8 +13,8 @@ describe('a loss on two classes', () => {
     it(`${expected ? 'gets a' : 'gets no'} warning for ${loss}`, async () => {
       const problem = `problem p(data: dataset) {
         state w = zeros(featureCount(data))
-        let y = labels(data)
-        let z = features(data) @ w
+        let y = labels(data, batch: 0)
+        let z = features(data, batch: 0) @ w
         loss = mean(${loss}) + dot(w, w)
       }`;
       const issues = await issuesOfTraining(problem, 'train p(blobs) with sgd(0.1) for 1 steps');
