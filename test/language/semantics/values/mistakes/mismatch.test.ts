@@ -41,7 +41,7 @@ describe('a value of the wrong type with an obvious correction', () => {
   it('a choice and a condition in quotes', () =>
     expectIssues(`
       algorithm a = multitree(rule: "paper")
-                                    ^^^^^^^ type/mismatch takes one of \`untilStuck\`, \`paper\`, found a text in quotes; write it without quotes: \`paper\`
+                                    ^^^^^^^ type/mismatch takes one of \`untilStuck\`, \`paper\`, \`bySpeed\`, found a text in quotes; write it without quotes: \`paper\`
       algorithm b = halvingDoubling(fold: "true")
                                           ^^^^^^ type/mismatch write it without quotes: \`true\`
       algorithm c = multitree(rule: "none")
