@@ -82,4 +82,7 @@ function lackOfProgress({ metrics, notes, kept }: Finished, experiment: Experime
 }
 
 /** A history has rounded samples, whose further digits `rounded` would print if they are integers. */
-const threeDigits = (loss: number): string => rounded(Number(loss.toPrecision(3)));
+function threeDigits(loss: number): string {
+  const value = Number(loss.toPrecision(3));
+  return Math.abs(value) >= 1e9 ? value.toExponential().replace('e+', 'e') : rounded(value);
+}
