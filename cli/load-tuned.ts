@@ -32,7 +32,7 @@ export async function loadTuned(
   const added = edits.map((edit) => edit.text).join('');
   const head = `// ${file} is unchanged. To keep this experiment, paste it there.`;
   environment.stderr.write(added ? `${head}\n${added.trim().replaceAll('\r', '')}\n\n` : `${note}\n`);
-  // At the end, so that messages have the lines of the file. Its own warnings repeat those of the original experiment.
+  // At the end, so that messages have the lines of the file. Its own warnings repeat the original's warnings.
   const loaded = await loadText(file, text + added, environment, settings, experiment);
   const nLines = text.split('\n').length;
   const issues = loaded.issues.filter((one) => one.severity === 'error' || one.setting || one.place.startLine < nLines);

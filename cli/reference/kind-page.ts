@@ -16,7 +16,7 @@ import { describeExperiment, experimentOfKind } from './experiments/experiment-o
 /** The paragraph of a descriptor's text that says what the kind was checked against, with the lists that follow it. */
 const VALIDATED = /^\*\*Validated\*\*:?\s+((?:(?!\n\n(?!- ))[\s\S])*)\n*/m;
 
-/** Without the title. `answer` is that of the kind's experiment. */
+/** Without the title. `answer` is the answer of the kind's experiment. */
 export function kindPage(kind: AnyDescriptor, answer: string | undefined): string {
   const validation = VALIDATED.exec(kind.doc)?.[1];
   const sources = kind.cites.map(({ authors, title, venue, year }) => `- ${authors}: ${title}. ${venue}, ${year}.`);

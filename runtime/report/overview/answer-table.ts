@@ -37,7 +37,7 @@ export interface AnswerTable {
   readonly quantities: readonly string[];
   /** Each quantity has all of them. A single column has no label. */
   readonly columns: readonly Heading[];
-  /** `cells` has the columns of the first quantity, then those of the second. */
+  /** `cells` has the columns of the first quantity, then the columns of the second. */
   readonly rows: readonly (Heading & { readonly cells: readonly AnswerCell[] })[];
   /** `5 of 12 rows`, if the table is cut. */
   readonly part?: string;

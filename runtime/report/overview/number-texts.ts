@@ -27,7 +27,7 @@ const PLAIN_POWERS = { least: -3, most: 6 } as const;
 /** A bound that lacks only this fraction of its last digit is not rounded outwards. */
 const ROUNDING = 1e-6;
 
-/** `undefined` for an estimate without a mean. Digits are added until no other value looks like that of a leader. */
+/** `undefined` for an estimate without a mean. Digits are added until no other value looks like a leader's value. */
 export function numberTexts(estimates: readonly Estimate[], quantity: Quantity): readonly (NumberText | undefined)[] {
   const means = estimates.map(({ mean }) => mean);
   const unit = commonUnit(quantity, means);

@@ -1,4 +1,4 @@
-/** Rows of a further table get features between those of the training table. */
+/** Rows of a further table get features between the features of the training table. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { openParquet } from '../../../../runtime/base/files/parquet/open-parquet.ts';
