@@ -35,13 +35,13 @@ export async function readMachine(
   if (!existsSync(absolute)) return { ...setting, given: await describeWith(file)(on) };
   const about = await textOf(on, readText(absolute));
   if (on.endsWith('.syncline')) return { ...setting, given: await describeWith(on)(onlyTopology(about, on)) };
-  // A log of NCCL can name its cards and transports without the machine.
+  // A log of NCCL can name its NICs and transports without the machine.
   if (/NCCL INFO/.test(about) && !about.includes('=== System')) return { ...setting, about };
   const source = JSON.stringify(relativePath(cwd, on));
   const isTable = hasTopoMatrix(about);
   try {
     const given = await describeWith(file)(`fromFile(${source})`);
-    // This table is that of one host, and the usual cards of the GPUs join several.
+    // This table is that of one host, and the usual NICs of the GPUs join several.
     return { ...setting, about, given, isOneHost: isTable };
   } catch (error) {
     if (!(error instanceof DiagnosisError && isTable)) throw error;

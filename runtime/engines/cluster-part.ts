@@ -8,7 +8,7 @@ import { dependencies } from '../collectives/schedule/dependencies.ts';
 import { writeOut } from '../collectives/schedule/write-out.ts';
 import { simulateWritten } from './analytic.ts';
 
-/** The links of a GPU: those of its card, and then those inside its node. */
+/** The links of a GPU: those of its NIC, and then those inside its node. */
 const [TO_RAIL, FROM_RAIL, TO_SWITCH, FROM_SWITCH] = [0, 1, 2, 3];
 const FIRST_INSIDE = TO_SWITCH;
 
@@ -72,8 +72,8 @@ export function simulateClusterPart(cluster: Cluster, part: ClusterPart): Cluste
 /** The links begin and end at a single vertex, because dependencies and paths are already known. */
 function linksOf(cluster: Cluster, nGpus: number, perGpu: number): Network {
   const nLinks = nGpus * perGpu;
-  const byPlace = (card: number, inside: number): Float64Array =>
-    Float64Array.from({ length: nLinks }, (_, link) => (link % perGpu < FIRST_INSIDE ? card : inside));
+  const byPlace = (nic: number, inside: number): Float64Array =>
+    Float64Array.from({ length: nLinks }, (_, link) => (link % perGpu < FIRST_INSIDE ? nic : inside));
   return {
     shape: { nRanks: 1, nSwitches: 0, nLinks },
     from: new Int32Array(nLinks),

@@ -49,13 +49,13 @@ topology meshes(nodes: count) {
 topology dgx2(nodes: count) {
   node gpu[nodes, 16]
   switch nv[nodes]
-  switch card[nodes, 8]
+  switch nic[nodes, 8]
   switch ib
   for m in 0 ..< nodes, g in 0 ..< 16 {
     link gpu[m, g] <-> nv[m] (bandwidth: 125 GB/s)
-    link gpu[m, g] <-> card[m, floor(g / 2)] (bandwidth: 25 GB/s)
+    link gpu[m, g] <-> nic[m, floor(g / 2)] (bandwidth: 25 GB/s)
   }
-  for m in 0 ..< nodes, c in 0 ..< 8 { link card[m, c] <-> ib (bandwidth: 12.5 GB/s) }
+  for m in 0 ..< nodes, c in 0 ..< 8 { link nic[m, c] <-> ib (bandwidth: 12.5 GB/s) }
 }`;
 
 const NETWORKS: readonly (readonly [name: string, topology: string, algorithm?: string])[] = [

@@ -6,7 +6,7 @@ import { sample } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const FOLDER = path.resolve('test/fixtures/diagnosis');
-const CARDS_OF_100 = 'superpod(2, gpus: 2, bandwidth: 63 GB/s, networkBandwidth: 100 Gbps)';
+const NICS_OF_100 = 'superpod(2, gpus: 2, bandwidth: 63 GB/s, networkBandwidth: 100 Gbps)';
 
 const CASES: readonly (readonly [args: string, code: number, says: RegExp, never?: RegExp])[] = [
   [
@@ -17,7 +17,7 @@ const CASES: readonly (readonly [args: string, code: number, says: RegExp, never
   ],
   ['wrong-sums', 1, /The collective returned wrong results.* `16777216 4194304 float sum -1 206\.4 /],
   ['failed-run', 1, /ended with the error `Test NCCL failure common\.cu:302`, after the warning .*status=12/],
-  ['cards-of-200', 0, /networkBandwidth: 200 Gbps.* As expected.* Found: .* 8 NICs per node at 200 Gbps/],
+  ['nics-of-200', 0, /networkBandwidth: 200 Gbps.* As expected.* Found: .* 8 NICs per node at 200 Gbps/],
   ['rings-forced', 0, /As expected: .* with `NCCL_ALGO=Ring`/],
   ['rack-without-nvlink', 1, /1\. NVLink between hosts is off.*MNNVL 0`.* `nvidia-imex-ctl -H -N`/],
   ['no-table', 2, /No RDMA NIC was found, so the nodes communicate over TCP\..* `mpirun -np 16 -N 8 /],
@@ -29,11 +29,11 @@ const CASES: readonly (readonly [args: string, code: number, says: RegExp, never
   ['pcie-box --on pcie-box-topo.txt', 0, /31\.5 GB\/s.* As expected.* longest path between GPUs is `SYS`/],
   ['host-limited', 1, /1\. Without P2P, all copies pass through the CPUs/, /fits within \d{3}/],
   ['dip-after', 1, /1\. NCCL chooses a slow protocol or algorithm from \d+ kB to 1 MB/],
-  [`dip-after --on ${CARDS_OF_100.replaceAll(' ', '')}`, 1, /1\. NCCL chooses a slow protocol/, /NICs? carr/],
+  [`dip-after --on ${NICS_OF_100.replaceAll(' ', '')}`, 1, /1\. NCCL chooses a slow protocol/, /NICs? carr/],
   ['dip-before dip-after.txt', 1, /From 700 kB to 1 MB, `dip-after\.txt` takes 2\.2 to 2\.4 times as long/],
   ['next-command', 1, /`mpirun -np 64 -N 8 /, /`all_reduce_perf [^`]*-g 1`/],
   ['amd-node', 1, /`amd-smi xgmi`.*`HIP_VISIBLE_DEVICES`/, /nvidia|NVLink|CUDA/],
-  ['cards-of-200 wrong-values.txt', 1, /The results of `wrong-values\.txt` are wrong/],
+  ['nics-of-200 wrong-values.txt', 1, /The results of `wrong-values\.txt` are wrong/],
 ];
 
 const fixture = (name: string): string => readFileSync(path.join(FOLDER, `${name}.txt`), 'utf8');
@@ -64,7 +64,7 @@ describe('syncline diagnose, of a whole log', () => {
   };
   for (const [form, change] of Object.entries(FORMS)) {
     it(`answers the same for ${form}`, () =>
-      inFolder({ 'a.txt': fixture('cards-of-200'), 'b.txt': change(fixture('cards-of-200')) }, async ({ call }) => {
+      inFolder({ 'a.txt': fixture('nics-of-200'), 'b.txt': change(fixture('nics-of-200')) }, async ({ call }) => {
         const answerTo = async (file: string) => {
           const { stdout, stderr } = await call(['diagnose', file, '--format', 'json']);
           assert.equal(stderr, '');

@@ -6,7 +6,7 @@ import { writeLog } from '../runtime/nccl/model/write-log.ts';
 import { inFolder } from './call-cli.ts';
 
 const GPU = 'NVIDIA H100 80GB HBM3';
-const ONE_CARD = { networkShare: 1 / 8 };
+const ONE_NIC = { networkShare: 1 / 8 };
 const twoNodes = () => machineNamed('h100(nodes: 2)');
 
 describe('syncline diagnose', () => {
@@ -35,8 +35,8 @@ describe('syncline diagnose', () => {
     });
   });
 
-  it('names one network card of eight, how to test it, and exits with 1', async () =>
-    inFolder({ 'log.txt': writeLog(await twoNodes(), ONE_CARD, { gpu: GPU }) }, async ({ call }) => {
+  it('names one NIC of eight, how to test it, and exits with 1', async () =>
+    inFolder({ 'log.txt': writeLog(await twoNodes(), ONE_NIC, { gpu: GPU }) }, async ({ call }) => {
       const { code, stdout } = await call(['diagnose', 'log.txt', '--on', 'h100(nodes: 2)']);
       assert.equal(code, 1);
       assert.match(stdout, /you get \d+ % of what 2 nodes of 8 GPUs/);
@@ -45,7 +45,7 @@ describe('syncline diagnose', () => {
     }));
 
   it('writes the same as JSON, in base units', async () =>
-    inFolder({ 'log.txt': writeLog(await twoNodes(), ONE_CARD, { gpu: GPU }) }, async ({ call }) => {
+    inFolder({ 'log.txt': writeLog(await twoNodes(), ONE_NIC, { gpu: GPU }) }, async ({ call }) => {
       const { code, stdout } = await call(['diagnose', 'log.txt', '--format', 'json']);
       const [{ ranks, collective, diagnosis }] = JSON.parse(stdout).runs;
       assert.deepEqual([code, ranks, collective, diagnosis.verdict], [1, 16, 'allReduce', 'slow']);
@@ -95,7 +95,7 @@ describe('syncline diagnose', () => {
     }));
 
   it('quotes the settings of the command that speak for a cause', async () => {
-    const log = writeLog(await twoNodes(), ONE_CARD, { gpu: GPU });
+    const log = writeLog(await twoNodes(), ONE_NIC, { gpu: GPU });
     const files = { 'log.txt': `$ mpirun -np 16 -x NCCL_IB_HCA=mlx5_0 all_reduce_perf -b 8 -e 8G\n${log}` };
     return inFolder(files, async ({ call }) => {
       const { stdout } = await call(['diagnose', 'log.txt']);

@@ -9,8 +9,8 @@ export interface NetworkForms {
    * Cables between the GPUs of a node, or between a GPU and the switch of its node if the second end is -1, in GB/s.
    */
   readonly inside: readonly (readonly [from: number, to: number, speed: number])[];
-  /** To a common switch, a switch for each place in the nodes, or one card at the switch of the node. */
-  readonly cards: 'common' | 'rails' | 'one';
+  /** To a common switch, a switch for each place in the nodes, or one NIC at the switch of the node. */
+  readonly nics: 'common' | 'rails' | 'one';
 }
 
 const range = (n: number): number[] => Array.from({ length: n }, (_, i) => i);
@@ -21,12 +21,12 @@ export function machines(): readonly NetworkForms[] {
   const mesh = (gpus: number) => pairs(gpus).map(([a, b]) => [a, b, 64] as const);
   const uneven = pairs(4).map(([a, b], i) => [a, b, [50, 100, 50, 100, 25, 50][i]] as const);
   return [
-    { name: 'two nodes of four, common switch', nNodes: 2, gpus: 4, inside: onSwitch(4), cards: 'common' },
-    { name: 'three nodes of four, rails', nNodes: 3, gpus: 4, inside: onSwitch(4), cards: 'rails' },
-    { name: 'two nodes of six, a card per node', nNodes: 2, gpus: 6, inside: onSwitch(6), cards: 'one' },
-    { name: 'two full meshes of five, rails', nNodes: 2, gpus: 5, inside: mesh(5), cards: 'rails' },
-    { name: 'three full meshes of four, common switch', nNodes: 3, gpus: 4, inside: mesh(4), cards: 'common' },
-    { name: 'two nodes of four with unequal cables', nNodes: 2, gpus: 4, inside: uneven, cards: 'rails' },
+    { name: 'two nodes of four, common switch', nNodes: 2, gpus: 4, inside: onSwitch(4), nics: 'common' },
+    { name: 'three nodes of four, rails', nNodes: 3, gpus: 4, inside: onSwitch(4), nics: 'rails' },
+    { name: 'two nodes of six, a NIC per node', nNodes: 2, gpus: 6, inside: onSwitch(6), nics: 'one' },
+    { name: 'two full meshes of five, rails', nNodes: 2, gpus: 5, inside: mesh(5), nics: 'rails' },
+    { name: 'three full meshes of four, common switch', nNodes: 3, gpus: 4, inside: mesh(4), nics: 'common' },
+    { name: 'two nodes of four with unequal cables', nNodes: 2, gpus: 4, inside: uneven, nics: 'rails' },
   ];
 }
 
@@ -38,14 +38,14 @@ interface Names {
   outer(place: number): string;
 }
 
-function cablesOf({ nNodes, gpus, inside, cards }: NetworkForms, { gpu, inner, outer }: Names) {
+function cablesOf({ nNodes, gpus, inside, nics }: NetworkForms, { gpu, inner, outer }: Names) {
   const own = range(nNodes).flatMap((node) =>
     inside.map(([a, b, speed]): Cable => [gpu(node, a), b < 0 ? inner(node) : gpu(node, b), speed]),
   );
   const between = range(nNodes).flatMap((node): Cable[] =>
-    cards === 'one'
+    nics === 'one'
       ? [[inner(node), outer(0), 25]]
-      : range(gpus).map((place) => [gpu(node, place), outer(cards === 'rails' ? place : 0), 25]),
+      : range(gpus).map((place) => [gpu(node, place), outer(nics === 'rails' ? place : 0), 25]),
   );
   return { own, between };
 }
@@ -65,9 +65,9 @@ function shuffled<T>(items: readonly T[], name: string): T[] {
 
 /** Declarations of a topology `net`, and the file that one of them reads. */
 export function spellingsOf(machine: NetworkForms): readonly { name: string; text: string; file?: string }[] {
-  const { nNodes, gpus, inside, cards } = machine;
+  const { nNodes, gpus, inside, nics } = machine;
   const hasSwitch = inside.some(([, end]) => end < 0);
-  const nOuter = cards === 'rails' ? gpus : 1;
+  const nOuter = nics === 'rails' ? gpus : 1;
   const plain = cablesOf(machine, {
     gpu: (node, gpu) => `gpu[${node}, ${gpu}]`,
     inner: (node) => `nv[${node}]`,

@@ -1,7 +1,7 @@
 /**
  * Compares other collectives with published results. Latency and bandwidth of each system are fitted to its all-gathers and then used for
  * reduce-scatters; `nccl` uses published speeds and one measured small all-gather. Between nodes, an all-to-all depends on the network
- * cards, whose speed comes from one row.
+ * NICs, whose speed comes from one row.
  */
 import { readFileSync } from 'node:fs';
 import type { KindValue } from '../../runtime/api/expr.ts';
@@ -99,22 +99,22 @@ function publishedOn(system: string, log: string, held: readonly MeasuredCollect
   );
 }
 
-/** GB/s per GPU in an all-to-all, including its own part, by the number of nodes with eight GPUs: DeepEP on network cards of 400 Gb/s. */
+/** GB/s per GPU in an all-to-all, including its own part, by the number of nodes with eight GPUs: DeepEP on NICs of 400 Gb/s. */
 const DISPATCH = [
   [2, 90],
   [4, 61],
 ] as const;
 
 /** From the first row: half of the data of a GPU is sent to the other node. */
-const CARD = 45e9;
+const NIC = 45e9;
 
 const experts: readonly Check[] = DISPATCH.map(([nodes, measured]) => ({
   title: `DeepEP, ${nodes} nodes of eight H100, dispatch`,
   group: 'DeepEP, dispatch between nodes',
   isQuick: true,
   run: () => {
-    const cards = { networkBandwidth: CARD, networkLatency: 0 };
-    const topology = kind('topology', 'superpod', { nodes, bandwidth: 450e9, latency: 0, ...cards });
+    const nics = { networkBandwidth: NIC, networkLatency: 0 };
+    const topology = kind('topology', 'superpod', { nodes, bandwidth: 450e9, latency: 0, ...nics });
     const size = 2 ** 28;
     const speed = size / timeOf(topology, 'allToAll', 'direct', size);
     return [{ ours: speed / 1e9, theirs: measured, unit: 'GB/s', within: 0.05 }];

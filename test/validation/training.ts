@@ -1,6 +1,6 @@
 /**
  * Compares times of training steps with those of BERT-Large on V100 from the paper on 1-bit Adam (arXiv 2102.02888): 672 MB of gradients in
- * half precision, on nodes with one network card. The published gains of accumulating four batches give 92 ms of computing per batch. Over
+ * half precision, on nodes with one NIC. The published gains of accumulating four batches give 92 ms of computing per batch. Over
  * Ethernet, times of a ring are compared. Those over InfiniBand grow with the number of nodes as with an all-reduce in two levels.
  */
 import { createAnalyzer } from '../../language/analyze.ts';

@@ -7,7 +7,7 @@ export function clusterLowerBound(cluster: Cluster, { collective, size, imbalanc
   if (size === 0) return 0;
   const nRanks = nodes * gpus;
   const nLinks = gpus === 1 ? 0 : inside === 'switch' ? 1 : gpus - 1;
-  /** s for the message over all links of a rank, and over all cards of a node. */
+  /** s for the message over all links of a rank, and over all NICs of a node. */
   const ofRank = size / (nLinks * bandwidth + (nodes > 1 ? networkBandwidth : 0));
   const ofNode = nodes > 1 ? size / (gpus * networkBandwidth) : 0;
   const latencies = [

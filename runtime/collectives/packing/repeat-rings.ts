@@ -9,7 +9,7 @@ import { createRouter } from '../../networks/routing/routing.ts';
 import type { Weighted } from './balance-links.ts';
 import { type PackedRing, packRings } from './pack-rings.ts';
 
-/** Equal parts of the message that are dealt out to the rings of a node and to its cards. */
+/** Equal parts of the message that are dealt out to the rings of a node and to its NICs. */
 const MOST_UNITS = 64;
 
 /** Nodes have `nodeSize` consecutive ranks, connected by the links that are `isInside`. */

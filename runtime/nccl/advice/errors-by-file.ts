@@ -2,9 +2,10 @@
  * Warnings whose words are unknown, as those of a newer NCCL. The source file that has printed one, or that has first
  * returned an error, tells which part has failed.
  */
-import * as card from './faults/cards.ts';
+
 import * as gpu from './faults/gpus.ts';
 import * as host from './faults/hosts.ts';
+import * as nic from './faults/nics.ts';
 import * as plugin from './faults/plugins.ts';
 import * as socket from './faults/sockets.ts';
 import * as software from './faults/software.ts';
@@ -12,9 +13,9 @@ import type { Fault, KnownError } from './remedy.ts';
 
 const FAULTS: Readonly<Record<string, readonly Fault[]>> = {
   'nvmlwrap|cudawrap': [software.missingDriver, software.mixedDriver, gpu.noGpu],
-  'ibvwrap|mlx5dvwrap|net_ib|p2p_resiliency': [card.unfitCard, card.cardsApart],
-  'gin\\w*': [card.gpuNetworking, software.thisVersion],
-  gdrwrap: [card.gdrCopy],
+  'ibvwrap|mlx5dvwrap|net_ib|p2p_resiliency': [nic.unfitNic, nic.nicsApart],
+  'gin\\w*': [nic.gpuNetworking, software.thisVersion],
+  gdrwrap: [nic.gdrCopy],
   coll_net: [plugin.switchPlugin],
   nvls: [gpu.switchSums, software.thisVersion],
   'shm|shmutils': [host.sharedMemory, host.hostMemoryOfCuda],

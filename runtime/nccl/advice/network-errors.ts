@@ -1,107 +1,108 @@
-/** Errors of network cards, plugins, sockets and MPI. A line has the first entry that fits it. */
-import * as card from './faults/cards.ts';
+/** Errors of NICs, plugins, sockets and MPI. A line has the first entry that fits it. */
+
 import * as gpu from './faults/gpus.ts';
 import * as host from './faults/hosts.ts';
+import * as nic from './faults/nics.ts';
 import * as plugin from './faults/plugins.ts';
 import * as socket from './faults/sockets.ts';
 import * as software from './faults/software.ts';
 import { ifShown, type KnownError, where } from './remedy.ts';
-import { hasLibfabric, hasPlugin, mayUseCards, onSeveralHosts, wantsCards } from './situations.ts';
+import { hasLibfabric, hasPlugin, mayUseNics, onSeveralHosts, wantsNics } from './situations.ts';
 
 /** Versions print the status of a completion as its number, or as its name of `libibverbs`. */
 const completion = (numbers: string, names: string): RegExp =>
   new RegExp(`Got completion .*(?:(?:status=|error )(?:${numbers})\\b|${names})`);
 
-const UNFIT_CARDS = [card.cardsByPrefix, plugin.efaWithoutPlugin, ifShown(card.mixedCards), ifShown(card.unfitCard)];
+const UNFIT_NICS = [nic.nicsByPrefix, plugin.efaWithoutPlugin, ifShown(nic.mixedNics), ifShown(nic.unfitNic)];
 const UNEQUAL_RANKS = [software.localVariables, ifShown(software.otherNetworks), ifShown(software.otherVersions)];
 
-const OF_CARDS: readonly KnownError[] = [
+const OF_NICS: readonly KnownError[] = [
   // NCCL goes on over sockets.
   { form: /Failed to open libibverbs|dlv?sym failed on (?:ibv|mlx5)/, is: 'harmless', faults: [] },
-  // NCCL goes on without this card.
+  // NCCL goes on without this NIC.
   {
     form: /ibv_(?:open_device|query_(?:device|port)) failed|NET\/IB : Unable to (?:open|query)/,
     is: 'harmless',
-    faults: [card.closedCard, card.unfitCard],
+    faults: [nic.closedNic, nic.unfitNic],
   },
   {
     form: completion('12|13', 'RETRY_EXC_ERR'),
     faults: [
-      ...UNFIT_CARDS,
+      ...UNFIT_NICS,
       // Small messages have passed.
-      where(({ progress }) => progress.hasRows, card.lostPackets),
-      card.cardsApart,
-      card.bondedCards,
-      card.wrongGid,
-      card.lostPackets,
-      card.blockedCard,
-      card.otherMtu,
+      where(({ progress }) => progress.hasRows, nic.lostPackets),
+      nic.nicsApart,
+      nic.bondedNics,
+      nic.wrongGid,
+      nic.lostPackets,
+      nic.blockedNic,
+      nic.otherMtu,
     ],
   },
   {
     form: completion('4|10|11', 'LOC_PROT_ERR|REM_ACCESS_ERR|REM_OP_ERR'),
-    faults: [card.blockedCard, card.peerMemory, ...UNFIT_CARDS, software.thisVersion],
+    faults: [nic.blockedNic, nic.peerMemory, ...UNFIT_NICS, software.thisVersion],
   },
   {
     form: completion('1|9', 'LOC_LEN_ERR|REM_INV_REQ_ERR'),
-    faults: [card.otherMtu, software.outOfStep, card.mixedCards],
+    faults: [nic.otherMtu, software.outOfStep, nic.mixedNics],
   },
-  { form: completion('2', 'LOC_QP_OP_ERR'), faults: [card.unfitCard, card.blockedCard] },
+  { form: completion('2', 'LOC_QP_OP_ERR'), faults: [nic.unfitNic, nic.blockedNic] },
   // A queue that has failed flushes the rest of its work.
-  { form: /Got completion /, is: 'vague', faults: [software.anotherRank, card.blockedCard, card.cardsApart] },
+  { form: /Got completion /, is: 'vague', faults: [software.anotherRank, nic.blockedNic, nic.nicsApart] },
   {
     form: /NET\/OFI Unable to register memory \(type = 2/,
-    faults: [plugin.oldEfa, plugin.pluginDmaBuf, software.mixedDriver, card.peerMemory],
+    faults: [plugin.oldEfa, plugin.pluginDmaBuf, software.mixedDriver, nic.peerMemory],
   },
   {
     form: /ibv_reg_(?:dmabuf_)?mr\w* failed.*(?:Bad address|Invalid argument|not supported)/,
-    faults: [card.peerMemory, ifShown(card.unfitCard), card.lockedMemory],
+    faults: [nic.peerMemory, ifShown(nic.unfitNic), nic.lockedMemory],
   },
   {
     form: /ibv_(?:create_qp|create_cq|alloc_pd|query_gid)\w* failed.*(?:Invalid arg|not supp|No such)/,
-    faults: [plugin.efaWithoutPlugin, card.unfitCard, card.lockedMemory],
+    faults: [plugin.efaWithoutPlugin, nic.unfitNic, nic.lockedMemory],
   },
   {
     form: /ibv_(?:reg_mr|create_qp|create_cq)\w* failed|(?:Unable to|Could not) register memory|RLIMIT_MEMLOCK/,
-    faults: [plugin.efaWithoutPlugin, ifShown(card.unfitCard), card.lockedMemory, card.peerMemory, host.fullHost],
+    faults: [plugin.efaWithoutPlugin, ifShown(nic.unfitNic), nic.lockedMemory, nic.peerMemory, host.fullHost],
   },
   {
     form: /ibv_modify_qp failed.*(?:timed out|\b110\b)/,
-    faults: [...UNFIT_CARDS, card.cardsApart, card.wrongGid],
+    faults: [...UNFIT_NICS, nic.nicsApart, nic.wrongGid],
   },
   {
     form: /ibv_(?:modify_qp|create_ah) failed|ncclIbRoceGetVersionNum/,
-    faults: [...UNFIT_CARDS, card.wrongGid, card.cardsApart],
+    faults: [...UNFIT_NICS, nic.wrongGid, nic.nicsApart],
   },
-  { form: /ibv_set_ece failed/, faults: [card.mixedCards, software.thisVersion] },
+  { form: /ibv_set_ece failed/, faults: [nic.mixedNics, software.thisVersion] },
   {
     form: /incompatible devices|is incompatible with the local|different link_layer|different number of devices/,
-    faults: [card.mixedCards],
+    faults: [nic.mixedNics],
   },
   {
     form: /mixed local Net device counts|number of remote rails|NIC is not available for rank/,
-    faults: [card.mixedCards],
+    faults: [nic.mixedNics],
   },
-  { form: /async (?:fatal |error )?event.*(?:port error|catastrophic)/, is: 'vague', faults: [card.linkDown] },
-  { form: /async .*event.*GID table change/, is: 'harmless', faults: [card.wrongGid] },
+  { form: /async (?:fatal |error )?event.*(?:port error|catastrophic)/, is: 'vague', faults: [nic.linkDown] },
+  { form: /async .*event.*GID table change/, is: 'harmless', faults: [nic.wrongGid] },
   {
     form: /async .*event.*(?:client reregistration|port active|communication established)/,
     is: 'harmless',
     faults: [],
   },
-  { form: /async (?:fatal |error )?event.*(?:access violation|work queue)/, faults: [card.blockedCard, card.otherMtu] },
-  { form: /^lib(?:ibverbs|mlx5)|^in (?:ibv_|ncclIb)|net_ib\.cc:\d+ .*-> 2/, is: 'vague', faults: [card.unfitCard] },
+  { form: /async (?:fatal |error )?event.*(?:access violation|work queue)/, faults: [nic.blockedNic, nic.otherMtu] },
+  { form: /^lib(?:ibverbs|mlx5)|^in (?:ibv_|ncclIb)|net_ib\.cc:\d+ .*-> 2/, is: 'vague', faults: [nic.unfitNic] },
 ];
 
 const OF_PLUGINS: readonly KnownError[] = [
   {
     form: /network .* not found|Failed to initialize any NET plugin/,
     faults: [
-      where(wantsCards, card.missingCards),
+      where(wantsNics, nic.missingNics),
       plugin.missingPlugin,
       where(hasLibfabric, plugin.missingEfa),
       where(hasPlugin, plugin.unfitPlugin),
-      card.unfitCard,
+      nic.unfitNic,
     ],
   },
   { form: /EFA provider is operating in/, faults: [plugin.efaFork] },
@@ -116,13 +117,13 @@ const OF_PLUGINS: readonly KnownError[] = [
       plugin.oldEfa,
     ],
   },
-  { form: /NET\/OFI .*Cannot allocate memory/, faults: [card.lockedMemory, plugin.oldEfa] },
+  { form: /NET\/OFI .*Cannot allocate memory/, faults: [nic.lockedMemory, plugin.oldEfa] },
   { form: /LE resources not recovered|PTLTE_NOT_FOUND|CXI.*overflow/, faults: [plugin.slingshotLimits] },
   // NCCL goes on with another network.
   { form: /NET\/OFI .*(?:provider|initiali[sz])/i, is: 'harmless', faults: [plugin.missingEfa] },
   { form: /NET\/OFI .*(?:failed|Couldn't|Unable)/, faults: [plugin.missingEfa, plugin.oldEfa] },
   { form: /^libfabric/, is: 'vague', faults: [plugin.slingshotLimits, plugin.oldEfa, plugin.missingEfa] },
-  { form: /\bGIN\b|GDAKI|\bDOCA\b/, is: 'vague', faults: [card.gpuNetworking, software.thisVersion] },
+  { form: /\bGIN\b|GDAKI|\bDOCA\b/, is: 'vague', faults: [nic.gpuNetworking, software.thisVersion] },
   { form: /SHARP(?! \(NVLS).*(?:error|[Ff]ail)/, is: 'vague', faults: [plugin.switchPlugin] },
   { form: /^libnccl-net|^in nccl_p2p_ib|^ucx\w*plugin\.c/, faults: [plugin.unfitPlugin, software.thisVersion] },
 ];
@@ -221,7 +222,7 @@ const OF_SOCKETS: readonly KnownError[] = [
     is: 'vague',
     faults: [
       ...UNEQUAL_RANKS,
-      ...[...UNFIT_CARDS, card.lockedMemory, card.wrongGid].map((fault) => where(mayUseCards, fault)),
+      ...[...UNFIT_NICS, nic.lockedMemory, nic.wrongGid].map((fault) => where(mayUseNics, fault)),
       host.sharedMemory,
       socket.wrongInterface,
       gpu.fullGpu,
@@ -234,4 +235,4 @@ const OF_SOCKETS: readonly KnownError[] = [
   },
 ];
 
-export const NETWORK_ERRORS: readonly KnownError[] = [...OF_CARDS, ...OF_PLUGINS, ...OF_MPI, ...OF_SOCKETS];
+export const NETWORK_ERRORS: readonly KnownError[] = [...OF_NICS, ...OF_PLUGINS, ...OF_MPI, ...OF_SOCKETS];

@@ -5,20 +5,19 @@ import { rdmaOffBy } from '../facts/network-facts.ts';
 import type { Stage } from '../facts/read-progress.ts';
 import type { Incident } from './remedy.ts';
 
-export const mayUseCards = ({ nodes, clues, facts }: Incident): boolean =>
-  (nodes > 1 || clues.cardChannel !== undefined) &&
-  (facts.network ? facts.network.value === 'rdma' : !rdmaOffBy(facts));
+export const mayUseNics = ({ nodes, clues, facts }: Incident): boolean =>
+  (nodes > 1 || clues.nicChannel !== undefined) && (facts.network ? facts.network.value === 'rdma' : !rdmaOffBy(facts));
 
 export const isAt = (stage: Stage) => (run: Incident) => run.progress.stage === stage;
 export const usesSockets = ({ facts }: Incident): boolean => facts.network?.value === 'socket';
 export const hasConnectedSockets = (run: Incident): boolean => usesSockets(run) && run.clues.connected !== undefined;
 export const usesSharedMemory = ({ facts }: Incident): boolean => facts.inside?.value === 'sharedMemory';
 export const usesEfa = ({ nodes, facts }: Incident): boolean => nodes > 1 && facts.network?.value === 'efa';
-export const usesRoce = (run: Incident): boolean => mayUseCards(run) && run.facts.linkLayer?.value === 'RoCE';
-export const wantsCards = ({ facts }: Incident): boolean => /^IB/i.test(facts.settings.NCCL_NET?.value ?? 'IB');
-/** The user has set variables for cards with RDMA, and NCCL finds none. */
-export const lacksCards = ({ clues, facts: { settings } }: Incident): boolean =>
-  clues.noCards !== undefined && ['HCA', 'GID_INDEX', 'TC'].some((name) => settings[`NCCL_IB_${name}`]);
+export const usesRoce = (run: Incident): boolean => mayUseNics(run) && run.facts.linkLayer?.value === 'RoCE';
+export const wantsNics = ({ facts }: Incident): boolean => /^IB/i.test(facts.settings.NCCL_NET?.value ?? 'IB');
+/** The user has set variables for NICs with RDMA, and NCCL finds none. */
+export const lacksNics = ({ clues, facts: { settings } }: Incident): boolean =>
+  clues.noNics !== undefined && ['HCA', 'GID_INDEX', 'TC'].some((name) => settings[`NCCL_IB_${name}`]);
 export const hasLibfabric = ({ clues }: Incident): boolean => clues.libfabric !== undefined;
 export const hasPlugin = ({ clues }: Incident): boolean => clues.plugin !== undefined;
 export const hasLauncher = ({ facts, progress, nodes }: Incident): boolean =>

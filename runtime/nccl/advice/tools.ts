@@ -18,7 +18,7 @@ export interface VendorTools {
   readonly memory: string;
   /** The variable that chooses GPUs. */
   readonly visible: string;
-  /** How to see whether network cards can reach the memory of the GPUs. */
+  /** How to see whether NICs can reach the memory of the GPUs. */
   readonly peerMemory: string;
   /** The option of `ib_write_bw` for the memory of the first GPU. */
   readonly gpuMemory: string;

@@ -1,7 +1,8 @@
 /** The usual faults of runs whose lines name none: of a hang, of wrong results, and of each class of errors. */
-import * as card from './faults/cards.ts';
+
 import * as gpu from './faults/gpus.ts';
 import * as host from './faults/hosts.ts';
+import * as nic from './faults/nics.ts';
 import * as plugin from './faults/plugins.ts';
 import * as socket from './faults/sockets.ts';
 import * as software from './faults/software.ts';
@@ -14,7 +15,7 @@ import {
   isAt,
   mayBeOnPcie,
   mayHaveOldDriver,
-  mayUseCards,
+  mayUseNics,
   onSeveralHosts,
   usesEfa,
   usesRoce,
@@ -36,17 +37,17 @@ export const SHOWN: readonly Fault[] = [
   plugin.slingshotWithoutPlugin,
 ].map(ifShown);
 
-const CARDS: readonly Fault[] = [
-  card.cardsByPrefix,
+const NICS: readonly Fault[] = [
+  nic.nicsByPrefix,
   plugin.efaWithoutPlugin,
-  where(mayUseCards, ifShown(card.mixedCards)),
-  where(mayUseCards, ifShown(card.unfitCard)),
+  where(mayUseNics, ifShown(nic.mixedNics)),
+  where(mayUseNics, ifShown(nic.unfitNic)),
   plugin.slingshotLimits,
   where(usesEfa, plugin.blockedEfa),
-  where((run) => mayUseCards(run) && run.facts.gpuDirect?.value, card.blockedCard),
-  where(mayUseCards, card.cardsApart),
-  where(usesRoce, card.wrongGid),
-  where(mayUseCards, card.blockedCard),
+  where((run) => mayUseNics(run) && run.facts.gpuDirect?.value, nic.blockedNic),
+  where(mayUseNics, nic.nicsApart),
+  where(usesRoce, nic.wrongGid),
+  where(mayUseNics, nic.blockedNic),
 ];
 const IN_BARRIER = where(({ clues }) => clues.barrier, software.busyRank);
 const SUMS = where(usesSwitchSums, gpu.switchSums);
@@ -58,7 +59,7 @@ const MISSING = where(({ progress }) => progress.lastStep?.value === 'ranks', MA
 const MPI = where((run) => hasLauncher(run) && !run.facts.hasInfo && !hasListedHosts(run), socket.mpiInterface);
 /** Clusters with NVLink rarely have a firewall between their nodes. */
 const DEFECT = where(({ fabric, facts }) => fabric !== 'pcie' && facts.version, software.thisVersion);
-const LOSS = where(mayUseCards, card.lostPackets);
+const LOSS = where(mayUseNics, nic.lostPackets);
 
 const MEETING = allWhere(isAt('meeting'), socket.wrongInterface, MISSING, ON_PCIE, socket.ownInterface);
 const PROGRAM = [IN_BARRIER, gpu.unknownDevice, software.outOfStep];
@@ -67,7 +68,7 @@ const ONE_HOST = [
   // If the log names no hosts, ranks that have not met are as likely on several.
   ...allWhere(({ nodes, facts }) => nodes > 1 && facts.hasInfo, ...MEETING),
   SUMS,
-  ...allWhere(({ clues }) => clues.cardChannel, ...CARDS),
+  ...allWhere(({ clues }) => clues.nicChannel, ...NICS),
   ON_PCIE,
   ...MEETING,
   ...PROGRAM,
@@ -81,7 +82,7 @@ const LARGE_MESSAGES = [
   plugin.slingshotLimits,
   where(usesEfa, plugin.oldEfa),
   ...allWhere(usesSockets, socket.socketMtu, socket.wrongInterface),
-  ...allWhere(mayUseCards, card.blockedCard, card.otherMtu, card.cardsApart, card.lostPackets),
+  ...allWhere(mayUseNics, nic.blockedNic, nic.otherMtu, nic.nicsApart, nic.lostPackets),
   SUMS,
   software.thisVersion,
 ];
@@ -91,7 +92,7 @@ const FIRST_COLLECTIVE = [
   ...allWhere(hasConnectedSockets, DIRECT, socket.wrongInterface, software.outOfStep, socket.socketMtu),
   ...allWhere(usesSockets, socket.wrongInterface, DIRECT, socket.firewall, software.outOfStep),
   where(({ facts }) => !facts.network, socket.wrongInterface),
-  ...CARDS,
+  ...NICS,
   SUMS,
   ON_PCIE,
   ...PROGRAM,
@@ -104,7 +105,7 @@ const HANGS: readonly (readonly [holds: (run: Incident) => unknown, faults: read
   [isAt('running'), LATE.map(withoutClue)],
   [(run) => isAt('launch')(run) && run.nodes > 1, [socket.mpiInterface, socket.firewall, socket.otherMpi]],
   [(run) => run.nodes === 1 || !onSeveralHosts(run), ONE_HOST],
-  [(run) => !isAt('first')(run), [socket.wrongInterface, MISSING, DEFECT, MPI, socket.firewall, ...CARDS, MASTER]],
+  [(run) => !isAt('first')(run), [socket.wrongInterface, MISSING, DEFECT, MPI, socket.firewall, ...NICS, MASTER]],
   [({ progress }) => progress.hasRows, LARGE_MESSAGES],
   [() => true, FIRST_COLLECTIVE],
 ];
@@ -125,7 +126,7 @@ function withoutClue(fault: Fault): Fault {
 }
 
 export const faultsOfWrongResults = (run: Incident): readonly Fault[] => [
-  run.fabric === 'pcie' ? gpu.blockedCopies : where(mayUseCards, card.blockedCard),
+  run.fabric === 'pcie' ? gpu.blockedCopies : where(mayUseNics, nic.blockedNic),
   software.thisVersion,
   gpu.unorderedProtocol,
   gpu.mixedGpus,
@@ -148,14 +149,14 @@ const CLASSES: readonly (readonly [errors: RegExp, faults: readonly Fault[]])[] 
     [
       where(({ clues }) => clues.otherNetwork, plugin.unfitPlugin),
       socket.wrongInterface,
-      where((run) => onSeveralHosts(run) && mayUseCards(run), card.lockedMemory),
+      where((run) => onSeveralHosts(run) && mayUseNics(run), nic.lockedMemory),
       host.sharedMemory,
-      ...allWhere(onSeveralHosts, ...CARDS),
+      ...allWhere(onSeveralHosts, ...NICS),
       socket.ownInterface,
       software.thisVersion,
     ],
   ],
-  [/remote process exited|RemoteError|-> 6\b/, [software.anotherRank, socket.wrongInterface, ...CARDS]],
+  [/remote process exited|RemoteError|-> 6\b/, [software.anotherRank, socket.wrongInterface, ...NICS]],
   [
     /invalid usage|InvalidUsage|INVALID_USAGE|-> 5\b/,
     [software.benchmarkOption, gpu.sameGpu, software.outOfStep, software.otherVersions, plugin.missingPlugin],
@@ -187,7 +188,7 @@ const CLASSES: readonly (readonly [errors: RegExp, faults: readonly Fault[]])[] 
       where(hasPlugin, plugin.unfitPlugin),
       where(({ facts }) => !facts.hasInfo && facts.launcher, socket.mpiTransport),
       where(({ facts }) => facts.version, host.hostMemoryOfCuda),
-      where(({ facts }) => facts.cards, card.unfitCard),
+      where(({ facts }) => facts.cards, nic.unfitNic),
       software.missingLibrary,
     ],
   ],

@@ -32,16 +32,16 @@ export interface Curve {
   readonly isTcpx?: boolean;
 }
 
-/** B/s of PCIe 5.0 with 16 lanes, and of the card of a GPU whose machine was described without its network. */
+/** B/s of PCIe 5.0 with 16 lanes, and of the NIC of a GPU whose machine was described without its network. */
 const PCIE = 63e9;
-const CARD = 50e9;
+const NIC = 50e9;
 
 export function changed(machine: NcclMachine, change: Change): NcclMachine {
   const { overPcie, throughHost, gpusPerNode, withoutSums, insideShare = 1 } = change;
   const isSplit = gpusPerNode !== undefined && machine.gpus % gpusPerNode === 0;
   return {
     ...machine,
-    ...(isSplit && { gpus: gpusPerNode, nodes: nRanksOf(machine) / gpusPerNode, card: machine.card || CARD }),
+    ...(isSplit && { gpus: gpusPerNode, nodes: nRanksOf(machine) / gpusPerNode, card: machine.card || NIC }),
     ...(overPcie && { fabric: 'pcie' }),
     inside: (overPcie ? PCIE : machine.inside) * insideShare,
     sums: machine.sums && !withoutSums && !overPcie,

@@ -40,8 +40,8 @@ export function diagnoseAmong(
   const first = all.find(isUsual) ?? all[0];
   const isAny = first.candidate.is === 'any';
   const sound = possible.filter(({ judged }) => !judged.slow);
-  const answerOn = ({ curve, condition, candidate: { nCards } }: Tried): Findings =>
-    diagnose(curve, { ...context, nCards }, { ...context, condition });
+  const answerOn = ({ curve, condition, candidate: { nNics } }: Tried): Findings =>
+    diagnose(curve, { ...context, nCards: nNics }, { ...context, condition });
   // A low rate can also be a fault in a common network.
   const [common] = all
     .filter((one) => one.judged.slow === 'large' && networkRateOf(one) >= COMMON_NETWORK)
@@ -50,7 +50,7 @@ export function diagnoseAmong(
   const [nearest] = isAny ? possible.toSorted((a, b) => missOf(a) - missOf(b)) : [];
   const fitted = nearest?.judged.slow === 'large' ? (common ?? nearest) : nearest;
   const faster = first.judged.exceeds ? (sound[0] ?? possible.find(isUsual) ?? possible[0]) : undefined;
-  const chosen = fitted ?? faster ?? withListedCards(possible, context.facts, () => answerOn(first)) ?? first;
+  const chosen = fitted ?? faster ?? withListedNics(possible, context.facts, () => answerOn(first)) ?? first;
   const findings = answerOn(chosen);
   const answer = { ...chosen, findings, assumed: [...listed(chosen.candidate.holds), ...chosen.assumed] };
   const stated = statedCauses(chosen, findings, context);
@@ -101,12 +101,16 @@ export function diagnoseAmong(
   };
 }
 
-/** The machine with only the cards that the log lists, if it is slow too and their number does not explain that. */
-function withListedCards(machines: readonly Tried[], { cards }: LogFacts, onUsual: () => Findings): Tried | undefined {
-  const found = machines.find(({ candidate }) => cards && candidate.nCards === cards.value);
-  if (!cards || found?.judged.slow !== 'large' || found === machines[0]) return undefined;
+/** The machine with only the NICs that the log lists, if it is slow too and their number does not explain that. */
+function withListedNics(
+  machines: readonly Tried[],
+  { cards: nics }: LogFacts,
+  onUsual: () => Findings,
+): Tried | undefined {
+  const found = machines.find(({ candidate }) => nics && candidate.nNics === nics.value);
+  if (!nics || found?.judged.slow !== 'large' || found === machines[0]) return undefined;
   const explains = ({ error, evidence }: Suspect): boolean =>
-    error !== undefined && evidence.some((text) => text.includes(quoted(cards.said)));
+    error !== undefined && evidence.some((text) => text.includes(quoted(nics.said)));
   return onUsual().suspects.slice(0, 1).some(explains) ? undefined : found;
 }
 
@@ -122,7 +126,7 @@ function statedCauses(
   { rows, suspects }: Findings,
   context: Context,
 ): Pick<Findings, 'suspects'> {
-  const run = runOf(curve.machine, curve.collective, rows, { ...context, nCards: candidate.nCards });
+  const run = runOf(curve.machine, curve.collective, rows, { ...context, nCards: candidate.nNics });
   const stated = rankCauses({ causes: context.causes, run }).filter(isStated);
   const shown = suspects.filter(({ cause }) => stated.some((one) => one.cause === cause));
   return shown.length > 0 ? { suspects: shown } : suspectsOf(stated, run);

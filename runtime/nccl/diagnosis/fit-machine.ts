@@ -19,15 +19,15 @@ const MOST_OF_A_HOST = 16;
 
 /** @throws MachineError */
 export function fitMachine(machine: NcclMachine, nRanks: number, facts: LogFacts): NcclMachine {
-  const { cards, cardSpeed } = facts;
+  const { cards: nics, cardSpeed: nicSpeed } = facts;
   const layout = layoutOf(nRanks, facts);
-  const { gpus, nodes, card } = machine;
+  const { gpus, nodes, card: nic } = machine;
   const fitsNode = nodes === 1 && nRanks < gpus;
   const nHosts = layout && !layout.assumed ? layout.nHosts : fitsNode ? 1 : 0;
   if (nRanksOf(machine) === nRanks) {
-    // Groups of GPUs in one host are joined by PCIe, and not by network cards.
+    // Groups of GPUs in one host are joined by PCIe, and not by NICs.
     const isOneHost = nHosts === 1 && nodes > 1;
-    return isOneHost ? { ...machine, gpus: nRanks, nodes: 1, fabric: 'pcie', inside: card, card: 0 } : machine;
+    return isOneHost ? { ...machine, gpus: nRanks, nodes: 1, fabric: 'pcie', inside: nic, card: 0 } : machine;
   }
   const said = `the log has ${nRanks} ranks, but the topology has ${nRanksOf(machine)}`;
   if (nHosts === 0 || nRanks % nHosts !== 0)
@@ -37,7 +37,7 @@ export function fitMachine(machine: NcclMachine, nRanks: number, facts: LogFacts
   if (ofHost > gpus) throw new MachineError(`${said}, ${gpus} on each node`, `describe nodes with ${ofHost} GPUs each`);
   const part = withGpus(machine, ofHost);
   if (nHosts === 1) return { ...part, nodes: 1, card: 0 };
-  const speed = card || ((cardSpeed?.value ?? 0) * (cards?.value ?? gpus)) / gpus;
+  const speed = nic || ((nicSpeed?.value ?? 0) * (nics?.value ?? gpus)) / gpus;
   if (speed > 0) return { ...part, nodes: nHosts, card: speed };
   const rate = machine.fabric === 'cables' ? machine.inside : part.inside;
   throw new MachineError(

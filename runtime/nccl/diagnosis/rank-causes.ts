@@ -82,9 +82,9 @@ export const isMisreading = ({ timesOf, factor }: Change): boolean => timesOf !=
 
 function titleOf({ title }: Effect, change: Change, { machine }: Curve): string {
   const { networkShare, insideShare = 1, delay, startDelay = 0 } = change;
-  const { card, gpus, inside } = changed(machine, change);
+  const { card: nic, gpus, inside } = changed(machine, change);
   return title
     .replace('{share}', percent(networkShare ?? insideShare))
-    .replace('{rate}', formatQuantity(networkShare === undefined ? inside : networkShare * card * gpus, 'B/s', 2))
+    .replace('{rate}', formatQuantity(networkShare === undefined ? inside : networkShare * nic * gpus, 'B/s', 2))
     .replace('{delay}', formatQuantity(delay ?? startDelay, 's', 2));
 }

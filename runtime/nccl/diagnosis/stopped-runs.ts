@@ -2,7 +2,7 @@
 import type { CauseDescriptor, MeasuredRun } from '../../api/cause.ts';
 import { errorsIn } from '../advice/known-errors.ts';
 import { type Incident, ifShown } from '../advice/remedy.ts';
-import { hasDebugOutput, lacksCards } from '../advice/situations.ts';
+import { hasDebugOutput, lacksNics } from '../advice/situations.ts';
 import { faultsOfClass, faultsOfHang, faultsOfWrongResults, SHOWN } from '../advice/usual-faults.ts';
 import { heaviest, weighed, weighFaults } from '../advice/weigh-causes.ts';
 import { quoted } from '../facts/describe-facts.ts';
@@ -71,7 +71,7 @@ export function noTableFindings(measured: MeasuredRun, trouble: Trouble, causes:
   const errors = errorsIn(trouble, run);
   const slow = rankCauses({ causes, run }).filter((cause) => isRunning || isStated(cause));
   const mayHang = !hasEnded && errors.every(({ is }) => is) && !(isRunning && slow.some(isStated));
-  const isWaiting = !isRunning && ((!run.clues.connected && !lacksCards(run)) || progress.lastStep !== undefined);
+  const isWaiting = !isRunning && ((!run.clues.connected && !lacksNics(run)) || progress.lastStep !== undefined);
   // What slows a run does not stop it.
   const isStuck = isUnfinished || isWaiting || slow.length === 0;
   const inLog = [

@@ -23,8 +23,8 @@ export interface Candidate {
    * network. `lesser`: slower than the usual one.
    */
   readonly is?: 'rare' | 'any' | 'lesser';
-  /** Network cards of a node; one for each GPU if absent. */
-  readonly nCards?: number;
+  /** NICs of a node; one for each GPU if absent. */
+  readonly nNics?: number;
 }
 
 export interface Tried {
@@ -82,9 +82,9 @@ export function tryOn(
     return closest ?? usual;
   };
   const usual = withTransport(asked, condition);
-  // Over EFA and over few cards, many versions of NCCL run rings where trees would be twice as fast.
-  const hasFewCards = candidate.is === 'lesser' || facts.describedCards !== undefined;
-  if (usual.judged.slow === 'large' && (known === 'efa' || hasFewCards) && nodes === 2 && !sums) {
+  // Over EFA and over few NICs, many versions of NCCL run rings where trees would be twice as fast.
+  const hasFewNics = candidate.is === 'lesser' || facts.describedCards !== undefined;
+  if (usual.judged.slow === 'large' && (known === 'efa' || hasFewNics) && nodes === 2 && !sums) {
     const rings = on(known ?? 'rdma', { ...asked, algorithm: 'Ring' }, `${condition} with the ring algorithm`);
     if (!rings.judged.slow) return rings;
   }

@@ -23,7 +23,7 @@ const NETWORKS = {
 /** These say where the log goes, and not how the run went. */
 const UNTELLING = /^NCCL_(?:DEBUG|VERSION|HOME|\w*DUMP_FILE)/;
 
-/** `hasNodes`: whether the network matters; NCCL also lists cards in a run on one host. */
+/** `hasNodes`: whether the network matters; NCCL also lists NICs in a run on one host. */
 export function describeFacts(facts: LogFacts, hasNodes: boolean): readonly string[] {
   const { gpu, inside, gpuPath, hostsJoined, switchSums, isVirtual, settings } = facts;
   const variables = Object.entries(settings).flatMap(([name, { said }]) => (UNTELLING.test(name) ? [] : quoted(said)));
@@ -39,13 +39,21 @@ export function describeFacts(facts: LogFacts, hasNodes: boolean): readonly stri
   ].flatMap((text) => text || []);
 }
 
-function aboutNetwork({ network, linkLayer, cards, cardSpeed, oddCard, noRdma, gpuDirect }: LogFacts) {
-  const counted = cards ? `NCCL uses ${cards.value} NIC${cards.value === 1 ? '' : 's'} per node` : 'NICs';
+function aboutNetwork({
+  network,
+  linkLayer,
+  cards: nics,
+  cardSpeed: nicSpeed,
+  oddCard: oddNic,
+  noRdma,
+  gpuDirect,
+}: LogFacts) {
+  const counted = nics ? `NCCL uses ${nics.value} NIC${nics.value === 1 ? '' : 's'} per node` : 'NICs';
   return [
     noRdma && 'NCCL found no RDMA NIC',
     network && (network.value === 'rdma' && linkLayer ? `${linkLayer.value} between nodes` : NETWORKS[network.value]),
-    (cards || cardSpeed) && `${counted}${cardSpeed ? ` at ${inGbps(cardSpeed.value)}` : ''}`,
-    oddCard && `the NIC ${quoted(oddCard.value)} differs from the others`,
+    (nics || nicSpeed) && `${counted}${nicSpeed ? ` at ${inGbps(nicSpeed.value)}` : ''}`,
+    oddNic && `the NIC ${quoted(oddNic.value)} differs from the others`,
     gpuDirect && (gpuDirect.value ? 'GPUDirect RDMA' : 'no GPUDirect RDMA'),
   ];
 }

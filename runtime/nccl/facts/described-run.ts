@@ -18,7 +18,7 @@ const HOSTS =
 /** Gbps of a port of InfiniBand. */
 const GENERATIONS: Readonly<Record<string, number>> = { EDR: 100, HDR: 200, NDR: 400, XDR: 800 };
 /** `4 HDR cards`, `2 x ConnectX-5 100G NICs`, `8x 400 Gbps InfiniBand`. */
-const CARDS = new RegExp(
+const NICS = new RegExp(
   String.raw`(?<![\w.-])(1?\d) ?[x×*]? ?(?:(?:Mellanox|NVIDIA|ConnectX-\d|CX-?\d|VPI) )*` +
     String.raw`(?:([EHNX]DR)\b|(?<![\d.])(\d{2,3}) ?G(?:b(?:ps|it\/s|\/s|E)?)?\b) ?(?:\S+ )?(?:NIC|HCA|card|adapter|InfiniBand|IB\b|RoCE)`,
 );
@@ -28,7 +28,7 @@ export function describedIn(lines: readonly LogLine[]): Described {
   const first = (form: RegExp) => firstMatch(head, form);
   const [, nHosts = first(/--nnodes[ =](\d+)\b(?!:)/)[1], inWords] = first(HOSTS);
   const ofHost = inWords ?? first(PER_NODE)[1] ?? USUAL_PER_HOST;
-  const [said, count, generation, gbps] = first(CARDS);
+  const [said, count, generation, gbps] = first(NICS);
   const speed = ((GENERATIONS[generation ?? ''] ?? Number(gbps)) * 1e9) / 8;
   return {
     ...(nHosts && { nHosts: Number(nHosts), ofHost: Number(ofHost) }),

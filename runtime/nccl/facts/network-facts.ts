@@ -1,5 +1,5 @@
 /**
- * What `NCCL_DEBUG=INFO` says about the network between nodes: the cards and their speeds, the transport, and GPUDirect
+ * What `NCCL_DEBUG=INFO` says about the network between nodes: the NICs and their speeds, the transport, and GPUDirect
  * RDMA.
  */
 import type { Fact, LogFacts } from '../../api/cause.ts';
@@ -48,11 +48,11 @@ export function networkFacts(lines: readonly LogLine[], perHost: number | undefi
   const noRdma = firstLine(lines, NO_PROVIDER) ?? allInfo(lines, NO_RDMA, () => true as const)[0];
   const direct = { gpuDirect: gpuDirectIn(lines), partlyDirect: partlyDirectIn(lines) };
   if (network && network.value !== 'rdma') {
-    // Cards that NCCL has found and does not use say nothing about this network.
+    // NICs that NCCL has found and does not use say nothing about this network.
     const [socketChannel] = allInfo(lines, / via NET\/Socket/, () => true as const);
     return network.value === 'socket' ? { network, noRdma, socketChannel } : { network, ...direct };
   }
-  return { network, ...cardsIn(lines), usedCards: usedCardsIn(lines, perHost), ...direct };
+  return { network, ...nicsIn(lines), usedCards: usedNicsIn(lines, perHost), ...direct };
 }
 
 /** Channels tell what is used, also where the line that names the network is cut off. One node on sockets slows all. */
@@ -79,12 +79,12 @@ function networkNamed(name: string): NonNullable<LogFacts['network']>['value'] {
   return /socket|^tcp|^udp/i.test(name) ? 'socket' : 'rdma';
 }
 
-function cardsIn(lines: readonly LogLine[]): NetworkFacts {
+function nicsIn(lines: readonly LogLine[]): NetworkFacts {
   const lists = allInfo(lines, USING, ([, list]) =>
     Array.from(list.matchAll(LISTED), ([, , name, layer]) => ({ name, layer })),
   ).filter(({ value }) => value.length > 0);
   const fewest = lists.length > 0 ? lists.reduce((a, b) => (b.value.length < a.value.length ? b : a)) : undefined;
-  const isListed = (name: string): boolean => !fewest || fewest.value.some((card) => card.name.includes(name));
+  const isListed = (name: string): boolean => !fewest || fewest.value.some((nic) => nic.name.includes(name));
   const most = lists.find(({ value }) => value.length > (fewest?.value.length ?? 0));
   const speeds = [SPEED, VIRTUAL_SPEED]
     .flatMap((form) => allInfo(lines, form, ([, name, speed]) => ({ name, speed: (Number(speed) * 1e6) / 8 })))
@@ -92,16 +92,16 @@ function cardsIn(lines: readonly LogLine[]): NetworkFacts {
   const speed = mostCommon(speeds.map(({ value }) => value.speed).sort((a, b) => b - a));
   const usual = speeds.find(({ value }) => value.speed === speed);
   const slower = speeds.filter(({ value }) => speed !== undefined && value.speed < speed);
-  // Among equally many cards of each kind, the one that a channel uses decides.
-  const [used] = allInfo(lines, CHANNEL, ([, , card]) => fewest?.value[Number(card)]);
+  // Among equally many NICs of each kind, the one that a channel uses decides.
+  const [used] = allInfo(lines, CHANNEL, ([, , nic]) => fewest?.value[Number(nic)]);
   const voting = fewest?.value.toSorted((a, b) => Number(b === used?.value) - Number(a === used?.value)) ?? [];
-  const layer = mostCommon(voting.map((card) => card.layer));
-  // A bond among single ports is usually the card for storage.
-  const kindOf = (card: { readonly name: string; readonly layer: string }): string =>
-    `${card.layer} ${card.name.includes('bond')}`;
+  const layer = mostCommon(voting.map((nic) => nic.layer));
+  // A bond among single ports is usually the NIC for storage.
+  const kindOf = (nic: { readonly name: string; readonly layer: string }): string =>
+    `${nic.layer} ${nic.name.includes('bond')}`;
   const kind = mostCommon(voting.map(kindOf));
-  const other = fewest?.value.find((card) => kindOf(card) !== kind);
-  const like = fewest?.value.filter((card) => kindOf(card) === kind) ?? [];
+  const other = fewest?.value.find((nic) => kindOf(nic) !== kind);
+  const like = fewest?.value.filter((nic) => kindOf(nic) === kind) ?? [];
   const odd: Fact<string> | undefined = slower[0]
     ? { value: slower[0].value.name, said: slower[0].said }
     : fewest && other && { value: other.name, said: fewest.said };
@@ -130,22 +130,22 @@ function mostCommon<T>(values: readonly T[]): T | undefined {
   return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0];
 }
 
-/** An excerpt has few channels, so that it says nothing about cards that are missing in it. */
-function usedCardsIn(lines: readonly LogLine[], perHost: number | undefined): Fact<number> | undefined {
-  const all = allInfo(lines, CHANNEL, ({ 2: card, input }, host) => ({ card, host, id: /\d+/.exec(input)?.[0] }));
+/** An excerpt has few channels, so that it says nothing about NICs that are missing in it. */
+function usedNicsIn(lines: readonly LogLine[], perHost: number | undefined): Fact<number> | undefined {
+  const all = allInfo(lines, CHANNEL, ({ 2: nic, input }, host) => ({ nic, host, id: /\d+/.exec(input)?.[0] }));
   const own = all.filter(({ value }) => value.host === all[0].value.host);
   if (perHost === undefined || new Set(own.map(({ value }) => value.id)).size < perHost) return undefined;
-  return { value: new Set(own.map(({ value }) => value.card)).size, said: own[own.length - 1].said };
+  return { value: new Set(own.map(({ value }) => value.nic)).size, said: own[own.length - 1].said };
 }
 
 /**
- * NCCL receives through the host on GPUs before Ampere, and for some ranks that have no card nearby: one direct channel
+ * NCCL receives through the host on GPUs before Ampere, and for some ranks that have no NIC nearby: one direct channel
  * counts.
  */
 function gpuDirectIn(lines: readonly LogLine[]): Fact<boolean> | undefined {
   const enabledFor = (device: string): readonly Fact<boolean>[] =>
     allInfo(lines, new RegExp(`GPU Direct RDMA (Enabled|Disabled) for ${device}`), ([, state]) => state === 'Enabled');
-  // A card that is able to may still be too far from the GPU. `GDR 1` is also printed by ranks that use no card.
+  // A NIC that is able to may still be too far from the GPU. `GDR 1` is also printed by ranks that use no NIC.
   const said = [
     allInfo(lines, CHANNEL, ({ input }) => input.includes('GDRDMA')),
     enabledFor('GPU'),

@@ -1,5 +1,5 @@
 /**
- * What a log says about the inside of a node: how GPUs reach each other and their cards, NVLink between hosts, and sums
+ * What a log says about the inside of a node: how GPUs reach each other and their NICs, NVLink between hosts, and sums
  * in switches.
  */
 import type { Fact, LogFacts } from '../../api/cause.ts';
@@ -47,7 +47,7 @@ export function nodeFacts(lines: readonly LogLine[], devices: readonly number[])
     ...allInfo(lines, /^NVLS multicast support is (not )?available/, ([, not]) => not === undefined),
     ...allInfo(lines, /\b(\d+) nvls channels/, ([, count]) => count !== '0'),
   ];
-  // Of several cards, some are far from any GPU.
+  // Of several NICs, some are far from any GPU.
   const isDirect = allInfo(lines, /GDRDMA|^GPU Direct RDMA Enabled for GPU/, () => true).length > 0;
   const matrix = pathsInMatrix(lines, devices);
   const bridge = firstLine(lines, /ACSCtl:\s+SrcValid\+/) ?? firstLine(lines, /ACSCtl:\s+SrcValid-/);
@@ -70,7 +70,7 @@ export function nodeFacts(lines: readonly LogLine[], devices: readonly number[])
 
 /**
  * From the rows of `nvidia-smi topo -m`: the longest path between the GPUs, and the shortest from one of them to a
- * card.
+ * NIC.
  */
 function pathsInMatrix(lines: readonly LogLine[], devices: readonly number[]): NodeFacts {
   const all = lines.flatMap(({ text }) => {

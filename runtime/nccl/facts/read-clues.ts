@@ -12,18 +12,18 @@ export interface Clues extends Differences {
   readonly localInterface?: Clue;
   /** Sockets use several interfaces, each of which must reach all hosts. */
   readonly manyInterfaces?: Clue;
-  /** A card that is usually meant for Ethernet alone. */
-  readonly otherCard?: Clue;
-  /** NCCL has looked for cards with RDMA, and found none. */
-  readonly noCards?: Clue;
+  /** A NIC that is usually meant for Ethernet alone. */
+  readonly otherNic?: Clue;
+  /** NCCL has looked for NICs with RDMA, and found none. */
+  readonly noNics?: Clue;
   /** A GID that no router passes on. */
   readonly localGid?: Clue;
   /** Some GPUs copy directly to each other. */
   readonly directCopies?: Clue;
   /** They do so over NVLink: NCCL reads from peers only there. */
   readonly linked?: Clue;
-  /** A channel runs over a card with RDMA. */
-  readonly cardChannel?: Clue;
+  /** A channel runs over a NIC with RDMA. */
+  readonly nicChannel?: Clue;
   /** The ranks have connected to their neighbours. */
   readonly connected?: Clue;
   /** The time is up in a barrier, and in any collective but the first. */
@@ -74,12 +74,12 @@ export function cluesIn(lines: readonly LogLine[]): Clues {
     ...differencesIn(lines),
     localInterface: listed(interfaces.find((said) => LOCAL.test(said))),
     manyInterfaces: info(/^NET\/Socket ?: Using .*\[1\]/),
-    otherCard: info(/^NET\/IB\w* ?: Using .*\](?:irdma|i40iw|qedr|hfi1|rxe|siw|efa|rdmap)/),
-    noCards: words(/NET\/IB\w* ?: No device found|Failed to open libibverbs/),
+    otherNic: info(/^NET\/IB\w* ?: Using .*\](?:irdma|i40iw|qedr|hfi1|rxe|siw|efa|rdmap)/),
+    noNics: words(/NET\/IB\w* ?: No device found|Failed to open libibverbs/),
     localGid: listed(firstLine(lines, /local ?GID:? fe80:| GID \d+ \(80FE\//i)?.said),
     directCopies: info(/ via P2P/),
     linked: info(/ via P2P\/\S*read|^Pattern 4, .*\btype NV/),
-    cardChannel: info(/ via NET\/IB/),
+    nicChannel: info(/ via NET\/IB/),
     connected: info(/^Connected all (?:rings|trees)|^Launch mode/) ?? (isLazy ? undefined : info(/Init COMPLETE/)),
     barrier: words(/OpType=ALLREDUCE, NumelIn=1,|OpType=BARRIER/),
     laterCollective: words(/\bSeqNum=(?![01]\b)\d+/),

@@ -9,7 +9,7 @@ export interface Differences {
   readonly variables?: Clue;
   /** Hosts have addresses in different private networks. */
   readonly subnets?: Clue;
-  /** Cards of InfiniBand and of RoCE are used together. */
+  /** NICs of InfiniBand and of RoCE are used together. */
   readonly linkLayers?: Clue;
   /** Ranks wait in different collectives at the same place of their sequence. */
   readonly calls?: Clue;
@@ -45,13 +45,13 @@ function differing(facts: readonly Fact<string>[]): Clue | undefined {
   return other && [facts[0].said, other.said];
 }
 
-/** Old versions and excerpts lack the line `Using network`. A host without cards lists its interfaces. */
+/** Old versions and excerpts lack the line `Using network`. A host without NICs lists its interfaces. */
 function networksIn(lines: readonly LogLine[]): Clue | undefined {
   const named = differing(allInfo(lines, /^Using network (\w+)/, ([, name]) => name));
-  const withCards = allInfo(lines, /^NET\/IB\w* ?: Using \[\d/, (_, host) => host);
-  const hosts = new Set(withCards.map(({ value }) => value));
+  const withNics = allInfo(lines, /^NET\/IB\w* ?: Using \[\d/, (_, host) => host);
+  const hosts = new Set(withNics.map(({ value }) => value));
   const without = allInfo(lines, /^NET\/Socket ?: Using/, (_, host) => host).find(({ value }) => !hosts.has(value));
-  return named ?? (withCards.length > 0 && without?.value ? [withCards[0].said, without.said] : undefined);
+  return named ?? (withNics.length > 0 && without?.value ? [withNics[0].said, without.said] : undefined);
 }
 
 function variablesIn(lines: readonly LogLine[]): Clue | undefined {

@@ -1,6 +1,6 @@
 /**
  * Reads what a log says beside its times: the hosts and GPUs that nccl-tests lists, the command, and with
- * `NCCL_DEBUG=INFO` the cards and transports that NCCL uses. Every fact has the line that says it, to be quoted.
+ * `NCCL_DEBUG=INFO` the NICs and transports that NCCL uses. Every fact has the line that says it, to be quoted.
  */
 import type { LogFacts } from '../../api/cause.ts';
 import { plainBlanks } from '../../base/files/plain-blanks.ts';

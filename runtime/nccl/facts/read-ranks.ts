@@ -18,8 +18,8 @@ export interface Ranks {
 
 const RANK = /\brank (\d+) nranks (\d+) cudaDev (\d+)/;
 const WORLD = /\b(?:nranks|world[_ ]size)[ =:]+(\d+)/i;
-/** Tests of cards make the ranks of one host use them. */
-const CARDS_INSIDE = /NCCL_(?:SHM_DISABLE|NET_DISABLE_INTRA)(?:=| set .*to )1/;
+/** Tests of NICs make the ranks of one host use them. */
+const NICS_INSIDE = /NCCL_(?:SHM_DISABLE|NET_DISABLE_INTRA)(?:=| set .*to )1/;
 
 export function ranksIn(lines: readonly LogLine[]): Ranks {
   const mostOf = (form: RegExp): number =>
@@ -50,7 +50,7 @@ function hostsIn(lines: readonly LogLine[], nRanks: number | undefined): Ranks['
     addresses.size > 0 && !addresses.has(peer) && !/^(?:127|172\.17)\./.test(peer);
   if (addresses.size > 1 || peers.some(isOther)) return 'several';
   if (nDevices === nRanks || has(/init_method=tcp:\/\/(?:127\.0\.0\.1|localhost)|\s--standalone/)) return 'one';
-  if ((nRanks ?? 0) > USUAL_PER_HOST || (has(/ via NET\/|Got completion|ibv_modify_qp/) && !has(CARDS_INSIDE)))
+  if ((nRanks ?? 0) > USUAL_PER_HOST || (has(/ via NET\/|Got completion|ibv_modify_qp/) && !has(NICS_INSIDE)))
     return 'several';
   if (ranks.some(({ value: [rank, , device] }) => rank > device && device > 0)) return 'several';
   // A host with ranks on others has channels to them.

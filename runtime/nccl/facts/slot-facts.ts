@@ -2,10 +2,10 @@
 import type { Fact, LogFacts } from '../../api/cause.ts';
 import { allInfo, firstLine, type LogLine } from './log-line.ts';
 
-/** GB/s as NCCL counts them: 12 for sixteen lanes of the third generation. The line of a port follows its card. */
+/** GB/s as NCCL counts them: 12 for sixteen lanes of the third generation. The line of a port follows its NIC. */
 const LINK = /^\+ (?:PCI|NET)\[([\d.]+)\] - (GPU|NIC|NET)\//;
 const NARROW = 6;
-/** NCCL counts 12 GB/s for the slot that a card of 100 Gbps needs. */
+/** NCCL counts 12 GB/s for the slot that a NIC of 100 Gbps needs. */
 const ENOUGH = 0.9;
 
 export function slotFacts(lines: readonly LogLine[]): Pick<LogFacts, 'narrowSlot' | 'slowGpuSlot' | 'slowCardSlot'> {

@@ -4,11 +4,11 @@ import { type NcclMachine, nRanksOf } from './machine.ts';
 
 /** Seconds, without latencies. */
 export function boundOf(machine: NcclMachine, collective: Measured, size: number): number {
-  const { gpus, nodes, inside, card, sums } = machine;
+  const { gpus, nodes, inside, card: nic, sums } = machine;
   const nRanks = nRanksOf(machine);
   if (nRanks === 1) return 0;
-  const ofRank = (gpus > 1 ? inside : 0) + (nodes > 1 ? card : 0);
-  const ofNode = nodes > 1 ? card * gpus : Number.POSITIVE_INFINITY;
+  const ofRank = (gpus > 1 ? inside : 0) + (nodes > 1 ? nic : 0);
+  const ofNode = nodes > 1 ? nic * gpus : Number.POSITIVE_INFINITY;
   // Switches that reduce need every contribution once; others each part of the message from all ranks but one, in each round.
   const passes = (n: number): number => (n - 1) / n;
   switch (collective) {

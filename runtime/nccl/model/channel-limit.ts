@@ -10,9 +10,9 @@ export const FEW_CHANNELS =
 /** `limit` is 0 for no limit, and `reach` is the fraction of the intra-node bandwidth that GPUs achieve. */
 export function channelLimitNotes(machine: NcclMachine, limit: number, reach: number): readonly string[] {
   if (limit === 0) return [];
-  const { gpus, nodes, fabric, inside, card } = machine;
+  const { gpus, nodes, fabric, inside, card: nic } = machine;
   const usedShare = fabric === 'cables' ? Math.min(1, limit / (gpus - 1)) : 1;
   const inNodes = gpus > 1 ? reach * inside * usedShare : Number.POSITIVE_INFINITY;
-  const betweenNodes = nodes > 1 ? card * Math.min(limit, gpus) : Number.POSITIVE_INFINITY;
+  const betweenNodes = nodes > 1 ? nic * Math.min(limit, gpus) : Number.POSITIVE_INFINITY;
   return gpus * nodes > 1 && Math.min(inNodes, betweenNodes) > limit * CHANNEL_BANDWIDTH ? [FEW_CHANNELS] : [];
 }

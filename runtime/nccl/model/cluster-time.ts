@@ -44,18 +44,18 @@ export function clusterTime(
 ): ClusterRun {
   const machine = { ...machineOfCluster(cluster), ...software };
   const { nodes, units } = cluster;
-  // Only an all-to-all sends more from one unit to others than a single card does.
+  // Only an all-to-all sends more from one unit to others than a single NIC does.
   const ofSpines =
     units && collective === 'allToAll' ? (units.oversubscription * (nodes - units.nodes)) / (nodes - 1) : 1;
   const { channels: limit = 0, constants = FITTED } = conditions;
   const channels = fillsMesh(cluster, limit) ? undefined : conditions.channels;
   const notes = channelLimitNotes(machine, limit, constants.reach);
   const shared = { ...conditions, channels, share: 1 / Math.max(1, ofSpines) };
-  const { time, chosen, way, traffic, inside, card } = detailedTimeOf(machine, collective, size, shared, imbalance);
+  const { time, chosen, way, traffic, inside, nic } = detailedTimeOf(machine, collective, size, shared, imbalance);
   const { most, mean, nInside, nBetween } = traffic;
   const nRanks = nRanksOf(machine);
   const hasTwoPhases = collective === 'allReduce';
-  const ofRank = { allReduce: 2 - 2 / nRanks, sums: mean.inside + mean.card, others: 1 - 1 / nRanks, all: 1 };
+  const ofRank = { allReduce: 2 - 2 / nRanks, sums: mean.inside + mean.nic, others: 1 - 1 / nRanks, all: 1 };
   const kind =
     way.pattern === 'sums' ? 'sums' : hasTwoPhases ? 'allReduce' : collective === 'sendReceive' ? 'all' : 'others';
   // Such meshes get the rings of a search, as their cables in a file do.
@@ -64,8 +64,8 @@ export function clusterTime(
     time: rounded(time),
     chosen,
     stepsPerPhase: (nInside + nBetween) / (hasTwoPhases ? 2 : 1),
-    mostBusy: { inside: most.inside * inside, card: most.card * card },
-    meanBusy: { inside: mean.inside * inside, card: mean.card * card },
+    mostBusy: { inside: most.inside * inside, card: most.nic * nic },
+    meanBusy: { inside: mean.inside * inside, card: mean.nic * nic },
     sent: nRanks * size * ofRank[kind],
     ...((units || isSearched || channels !== undefined) && { isEstimate: true }),
     ...(notes.length > 0 && { notes }),

@@ -32,9 +32,9 @@ export interface NcclTime {
 export interface DetailedTime extends NcclTime {
   readonly way: Way;
   readonly traffic: Traffic;
-  /** s that the links of a GPU inside its node, and its card, need for the whole message. */
+  /** s that the links of a GPU inside its node, and its NIC, need for the whole message. */
   readonly inside: number;
-  readonly card: number;
+  readonly nic: number;
 }
 
 /** Seconds for a message of `size` bytes, as nccl-tests counts them, and the algorithm with its protocol. */
@@ -66,13 +66,13 @@ export function detailedTimeOf(
       const costs = costsOf(machine, way.pattern, protocol, conditions);
       const { latency = 0, networkLatency = 0 } = machine;
       const inside = machine.gpus > 1 ? size / (machine.inside * costs.ofInside) : 0;
-      const card = machine.nodes > 1 ? size / (machine.card * costs.ofBetween) : 0;
+      const nic = machine.nodes > 1 ? size / (machine.card * costs.ofBetween) : 0;
       // Sums go from a GPU only as far as the switch; sends change the rail inside a node.
       const near = Math.max(costs.inside, way.pattern === 'sums' ? latency / 2 : latency);
       const far = Math.max(costs.between, networkLatency + (way.pattern === 'sends' && machine.gpus > 1 ? latency : 0));
-      const transfer = Math.max(traffic.most.inside * inside, traffic.most.card * card);
+      const transfer = Math.max(traffic.most.inside * inside, traffic.most.nic * nic);
       const time = timeWith(costs, traffic.nInside * near + traffic.nBetween * far, transfer);
-      if (!best || time < best.time) best = { time, chosen: nameOf(way, protocol), way, traffic, inside, card };
+      if (!best || time < best.time) best = { time, chosen: nameOf(way, protocol), way, traffic, inside, nic };
     }
   }
   return best!;
@@ -123,10 +123,10 @@ function trafficOf(
 
 /** All GPUs exchange their parts at once, at the published rate. */
 function exchangeTime(machine: NcclMachine, collective: Measured, size: number, conditions: Conditions): NcclTime {
-  const { gpus, nodes, inside, card } = machine;
+  const { gpus, nodes, inside, card: nic } = machine;
   const costs = costsOf(machine, 'sends', 'LL', conditions);
   const ofInside = gpus > 1 ? (1 - 1 / nRanksOf(machine)) / inside : 0;
-  const ofCards = nodes > 1 ? 1 / (2 * gpus * card * (conditions.share ?? 1) * PAYLOAD) : 0;
-  const round = (nodes > 1 ? costs.between : costs.inside) + size * Math.max(ofInside, ofCards);
+  const ofNics = nodes > 1 ? 1 / (2 * gpus * nic * (conditions.share ?? 1) * PAYLOAD) : 0;
+  const round = (nodes > 1 ? costs.between : costs.inside) + size * Math.max(ofInside, ofNics);
   return { time: costs.startup + (collective === 'allReduce' ? 2 : 1) * round, chosen: 'Direct' };
 }

@@ -10,8 +10,8 @@ import { type NcclMachine, nRanksOf } from './machine.ts';
 export interface Load {
   /** What a GPU would send inside its node, if all its links were as busy as the busiest one. */
   readonly inside: number;
-  /** What the busiest network card sends. */
-  readonly card: number;
+  /** What the busiest NIC sends. */
+  readonly nic: number;
 }
 
 export interface Traffic {
@@ -27,15 +27,15 @@ export interface Traffic {
 function loadOfChannels({ gpus, nodes, fabric }: NcclMachine, channels: number | undefined): Load {
   if (nodes === 1) {
     const isMesh = fabric === 'cables' && channels !== undefined;
-    return { inside: isMesh ? Math.max(1, (gpus - 1) / channels) : 1, card: 0 };
+    return { inside: isMesh ? Math.max(1, (gpus - 1) / channels) : 1, nic: 0 };
   }
   const n = channels ?? gpus;
-  const card = Math.ceil(n / gpus) / n;
-  // A GPU does not send inside its node what leaves on its card.
-  return { inside: gpus === 1 ? 0 : fabric === 'cables' ? (gpus - 1) * card : 1 - Math.floor(n / gpus) / n, card };
+  const nic = Math.ceil(n / gpus) / n;
+  // A GPU does not send inside its node what leaves on its NIC.
+  return { inside: gpus === 1 ? 0 : fabric === 'cables' ? (gpus - 1) * nic : 1 - Math.floor(n / gpus) / n, nic };
 }
 
-const times = (factor: number, { inside, card }: Load): Load => ({ inside: factor * inside, card: factor * card });
+const times = (factor: number, { inside, nic }: Load): Load => ({ inside: factor * inside, nic: factor * nic });
 
 /** Whether no rings use every cable of such full meshes equally. Those of the search load the busiest one more. */
 export const lacksRings = ({ gpus, nodes }: Pick<NcclMachine, 'gpus' | 'nodes'>): boolean =>
@@ -48,12 +48,12 @@ export function ringTraffic(machine: NcclMachine, rounds: 1 | 2, passes: number,
   const nRanks = nRanksOf(machine);
   // In each round, a chunk takes all hops of the ring but one.
   const nBetween = nodes > 1 ? rounds * nodes - Math.max(0, rounds - (gpus - 1)) : 0;
-  const { inside, card } = times(passes, loadOfChannels(machine, channels));
+  const { inside, nic } = times(passes, loadOfChannels(machine, channels));
   const isUneven = machine.fabric === 'cables' && lacksRings(machine);
   return {
     nInside: rounds * (nRanks - 1) - nBetween,
     nBetween,
-    most: { inside: isUneven ? OF_SEARCHED_RINGS * inside : inside, card },
+    most: { inside: isUneven ? OF_SEARCHED_RINGS * inside : inside, nic },
     mean: times((rounds * (nRanks - 1)) / nRanks, loadOfChannels(machine, undefined)),
   };
 }
@@ -67,12 +67,12 @@ const edgesOf = (nodes: number): number => Math.min(nodes, 4) / 2;
 export function treeTraffic(machine: NcclMachine, channels?: number): Traffic {
   const { gpus, nodes } = machine;
   // The chains of a single node lie like those of several.
-  const { inside, card } = loadOfChannels({ ...machine, nodes: 2 }, channels);
+  const { inside, nic } = loadOfChannels({ ...machine, nodes: 2 }, channels);
   return {
     nInside: 2 * (gpus - 1),
     nBetween: 2 * depthOf(nodes),
-    most: { inside: gpus === 2 ? 1 : 2 * inside, card: nodes > 1 ? edgesOf(nodes) * card : 0 },
-    mean: { inside: (2 * (gpus - 1)) / gpus, card: (2 * (nodes - 1)) / nodes / gpus },
+    most: { inside: gpus === 2 ? 1 : 2 * inside, nic: nodes > 1 ? edgesOf(nodes) * nic : 0 },
+    mean: { inside: (2 * (gpus - 1)) / gpus, nic: (2 * (nodes - 1)) / nodes / gpus },
   };
 }
 
@@ -82,8 +82,8 @@ export function sumTraffic({ gpus, nodes }: NcclMachine): Traffic {
   return {
     nInside: HOPS_OF_SUMS,
     nBetween: 2 * depthOf(nodes),
-    most: { inside, card: nodes > 1 ? edgesOf(nodes) / gpus : 0 },
-    mean: { inside: inside - 1 / (2 * gpus), card: (2 * (nodes - 1)) / nodes / gpus },
+    most: { inside, nic: nodes > 1 ? edgesOf(nodes) / gpus : 0 },
+    mean: { inside: inside - 1 / (2 * gpus), nic: (2 * (nodes - 1)) / nodes / gpus },
   };
 }
 
@@ -95,19 +95,19 @@ export function exchangeTraffic(machine: NcclMachine, imbalance: number): Traffi
   const { gpus, nodes } = machine;
   const nRanks = nRanksOf(machine);
   const others = (nRanks - imbalance) / (nRanks - 1);
-  const mean = { inside: (gpus - 1) / gpus, card: (nodes - 1) / nodes };
+  const mean = { inside: (gpus - 1) / gpus, nic: (nodes - 1) / nodes };
   const ofRail = (imbalance + (nodes - 1) * others) / nodes;
-  return { ...oneMessage(machine), most: { inside: mean.inside * ofRail, card: mean.card * imbalance }, mean };
+  return { ...oneMessage(machine), most: { inside: mean.inside * ofRail, nic: mean.nic * imbalance }, mean };
 }
 
 /** Each rank sends to the next one, which only one GPU of a node has in another node. */
 export function sendTraffic(machine: NcclMachine): Traffic {
   const { gpus, nodes, fabric } = machine;
-  const [inside, card] = [Number(gpus > 1), Number(nodes > 1)];
+  const [inside, nic] = [Number(gpus > 1), Number(nodes > 1)];
   return {
     ...oneMessage(machine),
-    most: { inside: fabric === 'cables' ? gpus - 1 : inside, card },
-    mean: { inside, card: card / gpus },
+    most: { inside: fabric === 'cables' ? gpus - 1 : inside, nic },
+    mean: { inside, nic: nic / gpus },
   };
 }
 

@@ -1,6 +1,6 @@
 /**
- * Reads the machines that NCCL prints with `NCCL_DEBUG=INFO NCCL_DEBUG_SUBSYS=INIT,GRAPH`: processors, PCIe switches, GPUs and network cards, with the
- * bandwidths that NCCL expects. Several hosts are joined by one switch, to which their network cards lead. PCIe is omitted if NVLinks connect
+ * Reads the machines that NCCL prints with `NCCL_DEBUG=INFO NCCL_DEBUG_SUBSYS=INIT,GRAPH`: processors, PCIe switches, GPUs and NICs, with the
+ * bandwidths that NCCL expects. Several hosts are joined by one switch, to which their NICs lead. PCIe is omitted if NVLinks connect
  * all GPUs of a single host.
  */
 import { FileError } from '../../base/files/file-error.ts';
@@ -116,9 +116,9 @@ function cablesOf(
   const others = own.filter(({ type }) => type !== 'NVL');
   if (!isOneOfMany)
     return areJoined(gpus, nvlinks) ? { used: nvlinks, omitted: others } : { used: [...nvlinks, ...others] };
-  const cards = own.filter(({ type }) => type === 'NET');
-  if (cards.length > 0)
-    return { used: [...nvlinks, ...others, ...cards.map((card) => ({ ...card, a: card.b, b: NETWORK }))] };
+  const nics = own.filter(({ type }) => type === 'NET');
+  if (nics.length > 0)
+    return { used: [...nvlinks, ...others, ...nics.map((nic) => ({ ...nic, a: nic.b, b: NETWORK }))] };
   throw new FileError(start, `expected a NIC of the host \`${host}\`, found none`);
 }
 

@@ -22,7 +22,7 @@ export const NCCL_TOPOLOGY: GraphFormat = {
   read: ({ xml }, { nvlink }) => readNcclTopology(xml as XmlElement, nvlink),
 };
 
-/** Known elements. Others, such as network cards, do not matter within a single machine. */
+/** Known elements. Others, such as NICs, do not matter within a single machine. */
 const KNOWN = new Set(['system', 'cpu', 'pci', 'pcilink', 'gpu', 'nvlink', 'xgmi', 'c2c', 'nic', 'net']);
 
 /** Classes of devices at the other end of an NVLink: a GPU, and the bridge to a processor. Others are NVSwitches. */

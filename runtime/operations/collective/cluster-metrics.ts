@@ -23,9 +23,9 @@ export function resultOnCluster(
     ? timeBoundOn(network, collective, size / speedup, imbalance)
     : clusterLowerBound(cluster, { collective, size: size / speedup, imbalance });
   const nInside = gpus === 1 ? 0 : cluster.inside === 'cables' ? gpus - 1 : 2;
-  const nCards = nodes > 1 ? 2 : 0;
+  const nNics = nodes > 1 ? 2 : 0;
   const busy = {
-    mean: (nInside * meanBusy.inside + nCards * meanBusy.card) / (nInside + nCards),
+    mean: (nInside * meanBusy.inside + nNics * meanBusy.card) / (nInside + nNics),
     most: Math.max(mostBusy.inside, mostBusy.card),
   };
   const metrics = metricsOfRun({ nRanks: nodes * gpus, size, collective, imbalance, time, bound, stepsPerPhase, busy });

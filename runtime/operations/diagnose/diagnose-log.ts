@@ -144,7 +144,7 @@ async function diagnoseRun(
   ];
   try {
     const found = await candidatesOf(run, setting);
-    // TCP is a fault where the cards can do more.
+    // TCP is a fault where the NICs can do more.
     const transport = setting.transport ?? (facts.network && TRANSPORTS[facts.network.value]);
     const isTcpx = facts.network?.value === 'throughHost';
     const measured = { collective, points, perProcess: facts.perProcess, isTcpx };

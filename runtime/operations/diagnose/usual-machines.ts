@@ -22,7 +22,7 @@ interface Node extends Pick<Candidate, 'holds' | 'question' | 'is'> {
 
 /** More GPUs than these share NVSwitches across hosts. */
 const MOST_OF_A_HOST = 16;
-const CARDS =
+const NICS =
   'Which NICs does a host have? `ibstat` lists them with their speeds; ' +
   'append its output to the log and diagnose it again.';
 
@@ -56,19 +56,15 @@ export async function usualMachines(
     };
     if (nodes === 1) candidates.push({ ...way, machine: base, topology: node.topology(1, gpus) });
     // Only one thing at a time differs from the usual machine.
-    for (const { card, nCards, holds, isAny } of nodes === 1
-      ? []
-      : i === 0 || isPcie
-        ? networks
-        : networks.slice(0, 1)) {
+    for (const { nic, nNics, holds, isAny } of nodes === 1 ? [] : i === 0 || isPcie ? networks : networks.slice(0, 1)) {
       const said = [way.holds, holds].filter(Boolean).join(', and ');
       candidates.push({
-        machine: { ...base, card },
-        topology: node.topology(nodes, gpus, card),
+        machine: { ...base, card: nic },
+        topology: node.topology(nodes, gpus, nic),
         ...(said && { holds: said }),
-        // Hosts that NVLink joins have the cards of all.
-        ...(nCards && gpus === perHost && { nCards }),
-        question: i === 0 || isAny ? CARDS : way.question,
+        // Hosts that NVLink joins have the NICs of all.
+        ...(nNics && gpus === perHost && { nNics }),
+        question: i === 0 || isAny ? NICS : way.question,
         is: way.is ?? (isAny && 'any'),
       });
     }

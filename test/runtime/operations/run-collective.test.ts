@@ -82,7 +82,7 @@ describe('collectives', () => {
 describe('collectives of `nccl`', () => {
   const pod = 'superpod(2, gpus: 8, bandwidth: 450 GB/s, networkBandwidth: 400 Gbps, inNetworkReduction: true)';
 
-  it('are rings over all network cards; alltoall and sendrecv are grouped sends and receives', async () => {
+  it('are rings over all NICs; alltoall and sendrecv are grouped sends and receives', async () => {
     for (const word of ['allgather', 'reducescatter', 'broadcast', 'reduce']) {
       const { time } = await run(`${word} 1 GB on ${pod} using nccl`);
       assert.ok(time! > 0, word);

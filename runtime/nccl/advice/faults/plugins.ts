@@ -35,10 +35,10 @@ export const missingEfa: Fault = ({ clues }) => ({
 });
 
 export const efaWithoutPlugin: Fault = ({ clues, facts }) =>
-  clues.otherCard && facts.isOnAws
+  clues.otherNic && facts.isOnAws
     ? {
         title: 'the EFA plugin (aws-ofi-nccl) was not loaded, and NCCL cannot use these NICs without it',
-        clue: clues.otherCard,
+        clue: clues.otherNic,
         test: 'add the folders of the plugin and of its Libfabric to `LD_LIBRARY_PATH` where the job runs',
         shows: RUNS,
       }

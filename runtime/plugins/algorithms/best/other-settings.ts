@@ -29,16 +29,16 @@ export function searchedChunks(
   return { name, most: param.max ?? Number.POSITIVE_INFINITY };
 }
 
-/** One channel for each card, if the algorithm has channels. */
+/** One channel for each NIC, if the algorithm has channels. */
 export function withAllChannels(kind: AlgorithmDescriptor, shape: NetworkShape): readonly Setting[] {
   const channels = mostChannels(shape);
   return 'channels' in kind.params && channels > 1 ? [{ channels }] : [];
 }
 
-/** One channel for each card, for each plane, and for each card in each plane. */
+/** One channel for each NIC, for each plane, and for each NIC in each plane. */
 function channelSettings(network: Network): readonly Setting[] {
-  const [nCards, nPlanes] = [mostChannels(network.shape), countPlanes(network)];
-  return [...new Set([nCards, nPlanes, nCards * nPlanes])]
+  const [nNics, nPlanes] = [mostChannels(network.shape), countPlanes(network)];
+  return [...new Set([nNics, nPlanes, nNics * nPlanes])]
     .filter((channels) => channels > 1 && channels <= MOST_CHANNELS && isChannelCountTried(network.shape, channels))
     .map((channels) => ({ channels }));
 }

@@ -26,9 +26,9 @@ export function chainSchedule(network: Network, nBlocks: number): Schedule {
   const nNodes = nRanks / size;
   const switches = nodeSwitches(network, size, 'nvlsChain');
   const ratio = ratioOfSpeeds(network, switches[0]);
-  /** Chunks of a block: so many that a card sends one while a GPU sends the block to its switch. */
+  /** Chunks of a block: so many that a NIC sends one while a GPU sends the block to its switch. */
   const width = Math.min(size, Math.ceil(ratio));
-  /** Chunks along the rails for each block: as many as the cards have time for. In longer chains, blocks would wait for them too often. */
+  /** Chunks along the rails for each block: as many as the NICs have time for. In longer chains, blocks would wait for them too often. */
   const perBlock = nNodes > 2 ? 0 : Math.max(0, Math.min(1, width / ratio - width / size));
   const window = WINDOW + WINDOW_PER_LINK * (nNodes - 1);
   const chain: Chain = { size, nNodes, nBlocks: nBlocks | 0, width, perBlock, window };

@@ -13,7 +13,7 @@ export function hopsOf(cluster: Cluster, size: number): ByPlace {
   };
 }
 
-/** s that links need for the B that each GPU sends inside its node, and on its card. */
+/** s that links need for the B that each GPU sends inside its node, and on its NIC. */
 function busyOf({ inside, gpus, nodes, bandwidth, networkBandwidth }: Cluster, sent: ByPlace): ByPlace {
   const nLinks = inside === 'switch' ? 1 : gpus - 1;
   return {
@@ -50,10 +50,10 @@ export function hierarchicalRun(cluster: Cluster, message: ClusterMessage): Clus
 export function sendRun(cluster: Cluster, { collective, size }: ClusterMessage): ClusterRun | undefined {
   if (collective !== 'sendReceive') return undefined;
   const { nodes, gpus, bandwidth, networkBandwidth } = cluster;
-  const { inside, card } = hopsOf(cluster, 0);
+  const { inside, card: nic } = hopsOf(cluster, 0);
   const mostBusy = { inside: gpus > 1 ? size / bandwidth : 0, card: nodes > 1 ? size / networkBandwidth : 0 };
   return {
-    time: (gpus > 1 ? inside : 0) + (nodes > 1 ? card : 0) + Math.max(mostBusy.inside, mostBusy.card),
+    time: (gpus > 1 ? inside : 0) + (nodes > 1 ? nic : 0) + Math.max(mostBusy.inside, mostBusy.card),
     stepsPerPhase: 1,
     mostBusy,
     meanBusy: busyOf(cluster, { inside: size, card: size / gpus }),
@@ -70,8 +70,8 @@ export function exchangeRun(cluster: Cluster, message: ClusterMessage, nSteps: n
   const meanBusy = busyOf(cluster, { inside: size * (1 - 1 / gpus), card: size * (1 - 1 / nodes) });
   const ofSpines = units ? (units.oversubscription * (nodes - units.nodes)) / (nodes - 1) : 1;
   const mostBusy = { ...meanBusy, card: meanBusy.card * Math.max(imbalance, ofSpines) };
-  const { inside, card } = hopsOf(cluster, 0);
-  const time = inside + card + Math.max(mostBusy.inside, mostBusy.card);
+  const { inside, card: nic } = hopsOf(cluster, 0);
+  const time = inside + nic + Math.max(mostBusy.inside, mostBusy.card);
   const sent = size * (nSteps === 1 ? nodes * gpus - 1 : 2 * nodes * gpus - nodes - gpus);
   return { time, stepsPerPhase: nSteps, mostBusy, meanBusy, sent, isEstimate: true };
 }

@@ -20,7 +20,7 @@ export function directCopiesOff(facts: LogFacts): Fact<string> | undefined {
 export const usesSockets = (facts: LogFacts): boolean =>
   facts.network ? facts.network.value === 'socket' : isSet(facts, 'NCCL_IB_DISABLE') !== undefined;
 
-/** The line that says that the cards use Ethernet. Only RoCE needs the index of a GID, but scripts set it anyway. */
+/** The line that says that the NICs use Ethernet. Only RoCE needs the index of a GID, but scripts set it anyway. */
 export const roceIn = ({ linkLayer, settings }: LogFacts): Fact<string> | undefined =>
   linkLayer ? (linkLayer.value === 'RoCE' ? linkLayer : undefined) : settings.NCCL_IB_GID_INDEX;
 

@@ -6,8 +6,8 @@
 import type { Catalog, TopologyDescriptor } from '../../../api/descriptor.ts';
 
 export interface UsualMachine {
-  /** `card`: B/s of the network per GPU; the usual one if absent. */
-  readonly topology: (nodes: number, gpus: number, card?: number) => string;
+  /** `nic`: B/s of the network per GPU; the usual one if absent. */
+  readonly topology: (nodes: number, gpus: number, nic?: number) => string;
   /** The most GPUs that its own links join. */
   readonly most: number;
   /** B/s of the NVLink bridge that a pair of these cards can have. */
@@ -15,28 +15,28 @@ export interface UsualMachine {
 }
 
 /** B/s; machines on PCIe have no usual network, so that this one is only a start. */
-const SOME_CARD = 25e9;
+const SOME_NIC = 25e9;
 const REDUCES = ', inNetworkReduction: true';
 
-const gbps = (card: number): string => `${Number(((8 * card) / 1e9).toPrecision(6))} Gbps`;
+const gbps = (nic: number): string => `${Number(((8 * nic) / 1e9).toPrecision(6))} Gbps`;
 const perSecond = (rate: number): string => `${Number((rate / 1e9).toPrecision(4))} GB/s`;
 
 /** GPUs at a switch, each with `rate` B/s. */
-export const switchedNodes = (rate: number, usualCard = SOME_CARD, more = ''): UsualMachine => ({
+export const switchedNodes = (rate: number, usualNic = SOME_NIC, more = ''): UsualMachine => ({
   most: 16,
-  topology: (nodes, gpus, card = usualCard) =>
+  topology: (nodes, gpus, nic = usualNic) =>
     nodes === 1
       ? `switched(${gpus}, bandwidth: ${perSecond(rate)}${more})`
-      : `superpod(${nodes}, gpus: ${gpus}, bandwidth: ${perSecond(rate)}, networkBandwidth: ${gbps(card)}${more})`,
+      : `superpod(${nodes}, gpus: ${gpus}, bandwidth: ${perSecond(rate)}, networkBandwidth: ${gbps(nic)}${more})`,
 });
 
 /** A cable of `rate` B/s between every two GPUs of a node. */
-export const meshNodes = (rate: number, usualCard = SOME_CARD): UsualMachine => ({
+export const meshNodes = (rate: number, usualNic = SOME_NIC): UsualMachine => ({
   most: 8,
-  topology: (nodes, gpus, card = usualCard) =>
+  topology: (nodes, gpus, nic = usualNic) =>
     nodes === 1
       ? `fullyConnected(${gpus}, bandwidth: ${perSecond(rate)})`
-      : switchedNodes(rate * Math.max(1, gpus - 1), card).topology(nodes, gpus),
+      : switchedNodes(rate * Math.max(1, gpus - 1), nic).topology(nodes, gpus),
 });
 
 /** With 16 lanes. */
@@ -70,11 +70,11 @@ function ofKind({ name, params }: TopologyDescriptor): UsualMachine {
   const most = Number(params.gpus.default);
   return {
     most,
-    topology: (nodes, gpus, card) => {
-      const isUsual = card === undefined || nodes === 1 || card === params.networkBandwidth.default;
+    topology: (nodes, gpus, nic) => {
+      const isUsual = nic === undefined || nodes === 1 || nic === params.networkBandwidth.default;
       return (
         `${name}(nodes: ` +
-        `${nodes}${gpus === most ? '' : `, gpus: ${gpus}`}${isUsual ? '' : `, networkBandwidth: ${gbps(card)}`})`
+        `${nodes}${gpus === most ? '' : `, gpus: ${gpus}`}${isUsual ? '' : `, networkBandwidth: ${gbps(nic)}`})`
       );
     },
   };

@@ -203,7 +203,7 @@ describe('names of NCCL algorithms', () => {
                                                  ^^^ name/unknown did you mean \`bruck\`
     `));
 
-  it('have a hint if the algorithm leaves network cards unused', () =>
+  it('have a hint if the algorithm leaves NICs unused', () =>
     expectIssues(`
       topology pod = superpod(2, bandwidth: 450 GB/s, networkBandwidth: 50 GB/s)
       experiment a { allreduce 1 MB on pod using ring }

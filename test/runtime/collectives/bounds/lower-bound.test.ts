@@ -108,7 +108,7 @@ describe('timeLowerBound', () => {
     near(bound('broadcast'), 1);
   });
 
-  it('counts the messages of a node with faster cards where they leave the switch between the nodes', () => {
+  it('counts the messages of a node with faster NICs where they leave the switch between the nodes', () => {
     // Ranks 0 and 1 have 3 + 1 GB/s, and the switch gives them 2 GB/s of what ranks 2 and 3 send: 2 * 2 S / (8 + 2 GB/s).
     const slow = [0, 1].flatMap((rank) => [[rank, 4, 3] as const, [rank, 6, 1] as const]);
     const fast = [2, 3].flatMap((rank) => [[rank, 5, 20] as const, [rank, 6, 2] as const]);

@@ -21,7 +21,7 @@ describe('the bound from the traffic of a schedule', () => {
     assert(isNear(trafficBound(network, ring.build(network, withDefaults(ring, {}))), 14 / 8 / 1e10));
   });
 
-  it('counts what crosses between two nodes: 1 / B for `direct` on 8 cards of a bandwidth B each', () => {
+  it('counts what crosses between two nodes: 1 / B for `direct` on 8 NICs of a bandwidth B each', () => {
     const network = topology('superpod', { nodes: 2, bandwidth: 1e12, networkBandwidth: 1e10 });
     // In both halves, 8 x 8 pairs send a sixteenth each.
     assert(isNear(trafficBound(network, algorithm('direct').build(network, {})), 8 / 8e10));

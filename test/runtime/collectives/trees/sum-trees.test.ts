@@ -28,7 +28,7 @@ function rateOf(network: Capacities): number {
 }
 
 describe('undirected trees through switches', () => {
-  it('reach the rate that the slower of two nodes allows: its cables and cards, over two messages for each rank', () => {
+  it('reach the rate that the slower of two nodes allows: its cables and NICs, over two messages for each rank', () => {
     const cables = [0, 1, 2, 3, 4, 5, 6, 7].flatMap((gpu) => [
       [gpu, 16, 300] as const,
       [gpu, 18, 25] as const,

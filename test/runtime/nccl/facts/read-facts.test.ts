@@ -24,7 +24,7 @@ describe('what a log says beside its table', () => {
     assert.deepEqual(factsOf(`${device}\n8 2 float sum -1 20 0 0 0\n${device}`).hosts, ['a']);
   });
 
-  it('has the cards, transports and settings of NCCL, with the lines that say so', () => {
+  it('has the NICs, transports and settings of NCCL, with the lines that say so', () => {
     const facts = factsOf(INFO);
     assert.equal(facts.cards?.value, 1);
     assert.match(facts.cards.said, /^NET\/IB : Using \[0\]mlx5_0:1\/IB/);
@@ -47,7 +47,7 @@ describe('what a log says beside its table', () => {
     assert.deepEqual(['efa', 'cxi', 'tcp'].map(networkOf), ['efa', 'rdma', 'socket']);
   });
 
-  it('has no GPUDirect RDMA if an able card is too far from the GPU', () => {
+  it('has no GPUDirect RDMA if an able NIC is too far from the GPU', () => {
     const lines = ["NET/IB : GPU Direct RDMA Enabled for HCA 0 'mlx5_0'", 'GPU Direct RDMA Disabled for GPU 7 / HCA 0'];
     assert.equal(infoOf(...lines).gpuDirect?.value, false);
   });
@@ -61,7 +61,7 @@ describe('what a log says beside its table', () => {
     );
   });
 
-  it('has the speed of the cards from a virtual device, or from `ibstat`', () => {
+  it('has the speed of the NICs from a virtual device, or from `ibstat`', () => {
     assert.equal(infoOf('NET/IB : Made virtual device [0] name=mlx5_0 speed=200000 ndevs=1').cardSpeed?.value, 25e9);
     assert.equal(factsOf('\t\tRate: 40\n\t\tRate: 200\n').cardSpeed?.value, 25e9);
   });
@@ -103,7 +103,7 @@ unhandled system error (run with NCCL_DEBUG=INFO for details)`;
     assert.deepEqual(ranksOf('srun -N 4 --ntasks-per-node=2 all_reduce_perf -n 20'), [8, 2]);
   });
 
-  it('has the paths of `nvidia-smi topo -m` between the GPUs that took part, and to their nearest card', () => {
+  it('has the paths of `nvidia-smi topo -m` between the GPUs that took part, and to their nearest NIC', () => {
     const table = 'GPU0 X PIX SYS NODE 0-15 0\nGPU1 PIX X SYS NODE 0-15 0\nGPU2 SYS SYS X PIX 16-31 1\n';
     const pair = [0, 1].map((i) => `# Rank ${i} Pid 1 on a device ${i} [0x07] NVIDIA L4`).join('\n');
     const pathsOf = (text: string) => [factsOf(text).gpuPath?.value, factsOf(text).cardPath?.value];

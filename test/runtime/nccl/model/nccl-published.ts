@@ -17,16 +17,16 @@ const kind = (category: 'topology' | 'algorithm' | 'engine', name: string, args:
 });
 
 const LATENCY = 500e-9;
-/** NVLink of a GPU per direction, and its network card, in GB/s. */
+/** NVLink of a GPU per direction, and its NIC, in GB/s. */
 const node = (gpus: number, nvlink: number, inNetworkReduction: boolean): KindValue =>
   kind('topology', 'dgx', { gpus, planes: 1, bandwidth: nvlink * 1e9, latency: LATENCY, inNetworkReduction });
-const twoNodes = (nvlink: number, card: number, inNetworkReduction: boolean): KindValue => {
-  const [bandwidth, networkBandwidth] = [nvlink * 1e9, card * 1e9];
+const twoNodes = (nvlink: number, nic: number, inNetworkReduction: boolean): KindValue => {
+  const [bandwidth, networkBandwidth] = [nvlink * 1e9, nic * 1e9];
   const latencies = { latency: LATENCY, networkLatency: 2 * LATENCY };
   return kind('topology', 'superpod', { nodes: 2, bandwidth, networkBandwidth, ...latencies, inNetworkReduction });
 };
 
-/** By the name of the system in the fixtures. If NVLink SHARP was switched off, the system is no faster than its network cards. */
+/** By the name of the system in the fixtures. If NVLink SHARP was switched off, the system is no faster than its NICs. */
 export const NETWORKS: Readonly<Record<string, KindValue>> = {
   'A100-SXM4-80GB NVSwitch': node(8, 300, false),
   'H100 SXM (4 of 8)': node(4, 450, true),

@@ -114,10 +114,10 @@ describe('the shape of a network', () => {
     // A switch in each node and one between them; ranks 0, 2, 4, 6 are one node.
     const even = ranks.flatMap((rank) => [[rank, 8 + (rank % 2), 300] as const, [rank, 10, 25] as const]);
     assert.deepEqual(nodesOf(8, 3, even), { size: 4 });
-    // A card per node, at the switch of the node.
+    // A NIC per node, at the switch of the node.
     const shared = [...ranks.map((rank) => [rank, 8 + (rank >> 2), 64] as const), [8, 10, 25], [9, 10, 25]] as const;
     assert.deepEqual(nodesOf(8, 3, shared), { size: 4 });
-    // Cables between all GPUs of a node, as fast as its cards: more of them stay inside.
+    // Cables between all GPUs of a node, as fast as its NICs: more of them stay inside.
     const mesh = ranks.flatMap((a) => ranks.filter((b) => a < b && a >> 2 === b >> 2).map((b) => [a, b, 25] as const));
     const rails = ranks.map((rank) => [rank, 8 + (rank % 4), 25] as const);
     assert.deepEqual(nodesOf(8, 4, [...mesh, ...rails]), { size: 4, rails: true, mesh: true });

@@ -37,13 +37,13 @@ describe('the machine that NCCL prints', () => {
     assert.deepEqual(joined(read(machine('a', [1, 0], '').join('\n'))), ['0-1 10']);
   });
 
-  it('is found between the lines of other processes, and joined with other hosts by its network cards', () => {
+  it('is found between the lines of other processes, and joined with other hosts by its NICs', () => {
     const [a, b] = [machine('a', [0, 1], SWITCHED), machine('b', [2, 3], SWITCHED, 50)];
     const mixed = a.flatMap((line, i) => [line, '# a table', `[1,2]<stdout>:${b[i]}`]).join('\n');
     const graph = read(mixed);
     assert.deepEqual([graph.nRanks, graph.ranksPerNode], [4, 2]);
     assert.deepEqual(joined(graph), [
-      // Each host: an NVSwitch, and a PCIe switch with the way to the network, by the slower of card and PCIe.
+      // Each host: an NVSwitch, and a PCIe switch with the way to the network, by the slower of NIC and PCIe.
       ...['0-4 240', '0-5 24', '1-4 240', '1-5 10', '2-7 240', '2-8 24', '3-7 240', '3-8 10'],
       ...['5-6 24', '6-8 24'],
     ]);

@@ -13,28 +13,28 @@ const H100 = 'NVIDIA H100 80GB HBM3';
 const GPUS: Readonly<Record<string, string>> = { h100: H100, a100: 'NVIDIA A100-SXM4-80GB', switched: 'NVIDIA A10' };
 const PCIE = 'switched(4, bandwidth: 31.5 GB/s)';
 
-const cards = (count: number, layer = 'IB'): string =>
+const nics = (count: number, layer = 'IB'): string =>
   `NET/IB : Using ${Array.from({ length: count }, (_, i) => `[${i}]mlx5_${i}:1/${layer}`).join(' ')} [RO]; OOB eth0`;
-const speed = (card: number, mbps: number): string => `NET/IB: [${card}] mlx5_${card}:uverbs0:1/IB speed=${mbps}`;
-const channel = (id: number, card: number, end = '/GDRDMA'): string =>
-  `Channel 0${id}/0 : 7[7] -> 8[0] [send] via NET/IB/${card}${end}`;
+const speed = (nic: number, mbps: number): string => `NET/IB: [${nic}] mlx5_${nic}:uverbs0:1/IB speed=${mbps}`;
+const channel = (id: number, nic: number, end = '/GDRDMA'): string =>
+  `Channel 0${id}/0 : 7[7] -> 8[0] [send] via NET/IB/${nic}${end}`;
 const eight = <T>(make: (i: number) => T): T[] => Array.from({ length: 8 }, (_, i) => make(i));
 
 const FAULTS: readonly (readonly [cause: string, on: string, change: Change, info?: readonly string[]])[] = [
-  ['fewerCards', 'h100(4)', { networkShare: 1 / 4 }, [cards(2)]],
-  ['sharedCards', 'h100(4)', { networkShare: 1 / 4 }, [cards(8), ...eight((i) => channel(i, i % 2))]],
-  ['mixedCards', 'h100(4)', { networkShare: 1 / 4 }, [cards(9), ...eight((i) => speed(i, 4e5)), speed(8, 1e5)]],
-  ['noGpuDirect', 'h100(4)', { networkShare: 0.3 }, [cards(8), channel(0, 0, '')]],
-  ['accessControl', 'h100(4)', { networkShare: 0.15 }, [cards(8), channel(0, 0)]],
+  ['fewerCards', 'h100(4)', { networkShare: 1 / 4 }, [nics(2)]],
+  ['sharedCards', 'h100(4)', { networkShare: 1 / 4 }, [nics(8), ...eight((i) => channel(i, i % 2))]],
+  ['mixedCards', 'h100(4)', { networkShare: 1 / 4 }, [nics(9), ...eight((i) => speed(i, 4e5)), speed(8, 1e5)]],
+  ['noGpuDirect', 'h100(4)', { networkShare: 0.3 }, [nics(8), channel(0, 0, '')]],
+  ['accessControl', 'h100(4)', { networkShare: 0.15 }, [nics(8), channel(0, 0)]],
   ['throughProcessors', PCIE, { insideShare: 0.15 }, ['Pattern 4, crossNic 0, nChannels 1, bw 6/6, type SYS/PIX']],
   ['tcp', 'a100(2)', { networkShare: 0.01, delay: 80e-6 }],
-  ['congestion', 'h100(4)', { networkShare: 0.01 }, [cards(8, 'RoCE'), channel(0, 0)]],
+  ['congestion', 'h100(4)', { networkShare: 0.01 }, [nics(8, 'RoCE'), channel(0, 0)]],
   ['overridden', 'a100(1)', { insideShare: 0.3 }, ['NCCL_BUFFSIZE set by environment to 65536.']],
   ['libraryVersion', 'h100(1)', { insideShare: 0.4 }, ['NCCL version 2.12.12+cuda11.6']],
   ['lateMessages', 'h100(4)', { delay: 500e-6 }, ['Using network IB']],
   ['binding', 'a100(1)', { startDelay: 300e-6 }, ['Setting affinity for GPU 0 to 01']],
-  ['slowLink', 'h100(4)', { networkShare: 0.01 }, [cards(8), channel(0, 0)]],
-  ['flowCollisions', 'h100(16)', { networkShare: 0.65 }, [cards(8, 'RoCE'), speed(0, 4e5), channel(0, 0)]],
+  ['slowLink', 'h100(4)', { networkShare: 0.01 }, [nics(8), channel(0, 0)]],
+  ['flowCollisions', 'h100(16)', { networkShare: 0.65 }, [nics(8, 'RoCE'), speed(0, 4e5), channel(0, 0)]],
   ['slowGpu', 'a100(1)', { insideShare: 0.5 }],
   ['nvlinkUnused', 'a100(1)', { overPcie: true, insideShare: 0.4 }],
   ['noPeerToPeer', PCIE, { throughHost: true }, ['NCCL_P2P_LEVEL set by environment to LOC']],
@@ -58,7 +58,7 @@ describe('the causes of slow collectives', () => {
 
   it('are not named if the log rules them out', async () => {
     const { suspects } = await diagnosisOf('h100(2)', { networkShare: 0.01, delay: 80e-6 }, [
-      cards(8),
+      nics(8),
       'Using network IB',
       channel(0, 0),
     ]);
@@ -75,16 +75,16 @@ describe('the causes of slow collectives', () => {
     assert.match(suspects[1].title, /a 1 Gbps interface/);
   });
 
-  it('are not the few cards of a machine if the times are slow for these too', async () => {
-    const info = [cards(2), speed(0, 4e5), channel(0, 0)];
+  it('are not the few NICs of a machine if the times are slow for these too', async () => {
+    const info = [nics(2), speed(0, 4e5), channel(0, 0)];
     const { suspects, assumed } = await diagnosisOf('h100(4)', { networkShare: 0.05 }, info);
     assert.equal(suspects[0].cause, 'accessControl');
     assert(suspects.every(({ cause }) => cause !== 'fewerCards'));
     assert.deepEqual(assumed, ['each host has two NICs at 400 Gbps']);
   });
 
-  it('have a node that has lost a card', async () => {
-    const { suspects } = await diagnosisOf('h100(4)', { networkShare: 0.5 }, [cards(8), cards(7), speed(0, 4e5)]);
+  it('have a node that has lost a NIC', async () => {
+    const { suspects } = await diagnosisOf('h100(4)', { networkShare: 0.5 }, [nics(8), nics(7), speed(0, 4e5)]);
     assert.equal(suspects[0].title, 'one node uses 7 NICs, and another uses 8');
   });
 

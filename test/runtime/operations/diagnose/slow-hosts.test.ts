@@ -34,19 +34,19 @@ describe('the cause of a slow run', () => {
     assert.equal((await causesWith('+ PCI[24.0] - GPU/1000 (0)', '+ PCI[3.0] - GPU/2000 (1)'))[0], 'slowGpu');
   });
 
-  it('is the slot of a card only if it is slower than the port', async () => {
+  it('is the slot of a NIC only if it is slower than the port', async () => {
     const titleWith = async (slot: string) =>
       (await measured(A100, 2, 6, 20, [`+ PCI[${slot}] - NIC/1`, '+ NET[25.0] - NET/0']))[0].title;
     assert.match(await titleWith('6.0'), /slower than its port/);
     assert.doesNotMatch(await titleWith('24.0'), /slower than its port/);
   });
 
-  it('is the distance of a card if NCCL says so', async () => {
+  it('is the distance of a NIC if NCCL says so', async () => {
     const [{ title }] = await measured(A100, 2, 6, 20, ['GPU Direct RDMA Disabled for GPU 1 / HCA 0 (distance 7 > 4)']);
     assert.match(title, /^the NICs are too far from the GPUs/);
   });
 
-  it('is the distance of some cards if only some channels receive directly', async () => {
+  it('is the distance of some NICs if only some channels receive directly', async () => {
     const channel = (way: string, end: string): string => `Channel 00/0 : 1[0] -> 0[0] [${way}] via NET/IB/0${end}`;
     const titleWith = async (way: string) =>
       (await measured(A100, 2, 6, 20, [channel('receive', '/GDRDMA'), channel(way, '')]))[0].title;
@@ -63,7 +63,7 @@ describe('the cause of a slow run', () => {
     assert(!(await causesWith('-x NCCL_NET_GDR_LEVEL')).includes('localVariables'));
   });
 
-  it('is a throttled card on two DGX Spark that reach 13 Gbps a link', async () => {
+  it('is a throttled NIC on two DGX Spark that reach 13 Gbps a link', async () => {
     assert.match((await measured('GB10', 2, 2.9, 20, []))[0].title, /of a DGX Spark is throttled/);
   });
 

@@ -7,7 +7,7 @@ const info = (host: string, ...lines: string[]): string =>
 const warn = (file: string, said: string): string => `a:1:2 [0] ${file}:9 NCCL WARN ${said}\n`;
 const both = (...lines: string[]): string => info('a', ...lines) + info('b', ...lines);
 const gpu = (name: string): string => `GPU 0: NVIDIA ${name}\n`;
-const cards = (...layers: string[]): string =>
+const nics = (...layers: string[]): string =>
   `NET/IB : Using ${layers.map((layer, i) => `[${i}]mlx5_${i}:1/${layer}`).join(' ')} ; OOB eth0:10.0.0.1<0>`;
 const ranks = (n: number): string[] =>
   Array.from({ length: n }, (_, i) => `comm 0x1 rank ${i} nranks ${n} cudaDev ${i} busId ${i}000 - Init COMPLETE`);
@@ -44,16 +44,11 @@ function check(verdict: string, cases: readonly Case[]): void {
 
 describe('the faults of an error', () => {
   check('failed', [
-    ['no answer on InfiniBand', both(cards('IB')) + NO_ANSWER, /cannot reach each other/, /drops packets/],
-    ['no answer on RoCE before 2.21', `NCCL version 2.18.3\n${both(cards('RoCE'))}${NO_ANSWER}`, /wrong GID/],
-    [
-      'no answer on RoCE from 2.21 on',
-      `NCCL version 2.23.4\n${both(cards('RoCE'))}${NO_ANSWER}`,
-      /cannot reach/,
-      /GID/,
-    ],
-    ['no answer with two kinds of cards', both(cards('IB', 'RoCE')) + NO_ANSWER, /mixes NICs of different networks/],
-    ['no answer after many steps', `${both(cards('IB'))}step 900 loss: 2.1\n${NO_ANSWER}`, /drops packets/],
+    ['no answer on InfiniBand', both(nics('IB')) + NO_ANSWER, /cannot reach each other/, /drops packets/],
+    ['no answer on RoCE before 2.21', `NCCL version 2.18.3\n${both(nics('RoCE'))}${NO_ANSWER}`, /wrong GID/],
+    ['no answer on RoCE from 2.21 on', `NCCL version 2.23.4\n${both(nics('RoCE'))}${NO_ANSWER}`, /cannot reach/, /GID/],
+    ['no answer with two kinds of NICs', both(nics('IB', 'RoCE')) + NO_ANSWER, /mixes NICs of different networks/],
+    ['no answer after many steps', `${both(nics('IB'))}step 900 loss: 2.1\n${NO_ANSWER}`, /drops packets/],
     [
       'the error that counts comes after its consequences and a harmless warning',
       warn('init.cc', 'Missing "iommu=pt" from kernel command line') +
@@ -163,7 +158,7 @@ describe('the faults of an error', () => {
     ],
     [
       'no answer on RoCE, with channels as old versions print them',
-      both(cards('RoCE'), 'Channel 00 : 0[2f000] -> 1[86000] [send] via NET/IB/0') + NO_ANSWER,
+      both(nics('RoCE'), 'Channel 00 : 0[2f000] -> 1[86000] [send] via NET/IB/0') + NO_ANSWER,
       /wrong GID/,
     ],
     [
@@ -182,23 +177,23 @@ describe('the faults of an error', () => {
     ['the text of an error in another framework', 'Check failed: (1 vs. 0) unhandled system error\n', /interface/],
     ['a missing NCCL', 'Error: libnccl.so.2: cannot open shared object file\n', /library is missing/],
     ['the frames of a crash in Python', 'Segfault encountered\nFile "a.cc", line 9, in ncclCuMemHostEnable()', /cuMem/],
-    ['a proxy that fails between hosts', both(cards('IB')) + NO_PROXY, /cannot be pinned/],
+    ['a proxy that fails between hosts', both(nics('IB')) + NO_PROXY, /cannot be pinned/],
     ['a proxy that fails on one host', info('a', ...ranks(2)) + NO_PROXY, /too little shared memory/],
-    ['no answer after small messages', `${both(cards('RoCE'))}${SMALL_ROW}${NO_ANSWER}`, /drops packets/, /reach/],
+    ['no answer after small messages', `${both(nics('RoCE'))}${SMALL_ROW}${NO_ANSWER}`, /drops packets/, /reach/],
     [
-      'no answer from a host with other cards',
-      info('a', cards('IB')) + info('b', cards('RoCE')) + NO_ANSWER,
+      'no answer from a host with other NICs',
+      info('a', nics('IB')) + info('b', nics('RoCE')) + NO_ANSWER,
       /mixes NICs/,
     ],
     [
-      'a refused connection between hosts of which one has no cards',
-      info('a', cards('IB')) +
+      'a refused connection between hosts of which one has no NICs',
+      info('a', nics('IB')) +
         info('b', 'NET/Socket : Using [0]eth0:10.0.0.2<0>') +
         warn('socket.h', 'Connect to 10.0.0.1<1> failed : Connection refused'),
       /different networks or plugins/,
     ],
     [
-      'the cards of EFA without their plugin',
+      'the NICs of EFA without their plugin',
       info('ip-10-0-0-1', 'NET/IB : Using [0]rdmap16s27:1/RoCE') + warn('ibvwrap.cc', 'Call to ibv_create_qp failed'),
       /EFA plugin/,
     ],
@@ -206,7 +201,7 @@ describe('the faults of an error', () => {
     ['a file of RCCL', warn('/src/misc/nvls.cpp', "Cuda failure 1 'invalid argument'"), /^in-network reduction/],
     [
       'a fault whose remedy is set already',
-      `NCCL_NET_GDR_LEVEL=0\n${both(cards('IB'))}${NO_ANSWER.replace('error 12', 'error 4')}`,
+      `NCCL_NET_GDR_LEVEL=0\n${both(nics('IB'))}${NO_ANSWER.replace('error 12', 'error 4')}`,
       /this version of NCCL/,
     ],
     [
@@ -218,12 +213,12 @@ describe('the faults of an error', () => {
       /another rank/,
     ],
     [
-      'names of cards that are prefixes of others',
+      'names of NICs that are prefixes of others',
       `NCCL_IB_HCA=mlx5_1\n${both('NET/IB : Using [0]mlx5_1:1/IB [1]mlx5_10:1/IB')}${NO_ANSWER}`,
       /also selects `mlx5_10`/,
     ],
     [
-      'a plugin that was loaded and finds no card',
+      'a plugin that was loaded and finds no NIC',
       info('a', 'NET/Plugin: Loaded net plugin Libfabric', 'NET/OFI No eligible providers were found') +
         warn('net.cc', 'Failed to initialize any NET plugin'),
       /finds no Libfabric device/,
@@ -236,10 +231,10 @@ describe('the faults of an error', () => {
       /version of NCCL/,
     ],
     ['a system error on the network of a plugin', both('Using network UCX') + SYSTEM_ERROR, /network plugin/],
-    ['blanks of a web page', (both(cards('IB')) + NO_ANSWER).replaceAll(' ', '\u00a0'), /cannot reach each other/],
+    ['blanks of a web page', (both(nics('IB')) + NO_ANSWER).replaceAll(' ', '\u00a0'), /cannot reach each other/],
     ['a fork beside EFA', 'the Libfabric EFA provider is operating in\nAborted (core dumped)\n', /forks/],
     [
-      'a network that is asked for and has no cards',
+      'a network that is asked for and has no NICs',
       info('a', 'NCCL_NET set by environment to IB', SOCKETS[0]) +
         warn('net.cc', 'Failed to initialize any NET plugin'),
       /finds no (Libfabric device|RDMA NIC)/,
@@ -287,7 +282,7 @@ describe('the faults of an error', () => {
   ]);
 
   it('quote their error once', async () => {
-    const [{ diagnosis }] = await diagnoseText(both(cards('IB')) + NO_ANSWER);
+    const [{ diagnosis }] = await diagnoseText(both(nics('IB')) + NO_ANSWER);
     assert.deepEqual(
       diagnosis.suspects.map(({ evidence }) => evidence.length),
       [1, 0, 0, 0],
@@ -334,7 +329,7 @@ describe('the faults of a log that ends without an error', () => {
     ],
     [
       'hosts with two versions',
-      `NCCL version 2.19.3+cuda12.1\nNCCL version 2.21.5+cuda12.4\n${both(cards('IB'))}`,
+      `NCCL version 2.19.3+cuda12.1\nNCCL version 2.21.5+cuda12.4\n${both(nics('IB'))}`,
       /different NCCL versions/,
     ],
     [
@@ -342,7 +337,7 @@ describe('the faults of a log that ends without an error', () => {
       info('a', 'NCCL_PROTO set by environment to LL') + info('b', 'NCCL_PROTO set by environment to Simple'),
       /different NCCL environment variables/,
     ],
-    ['channels with GPUDirect', both(cards('IB'), sent('IB/0/GDRDMA')), /ACS or the IOMMU/, /cannot reach each other/],
+    ['channels with GPUDirect', both(nics('IB'), sent('IB/0/GDRDMA')), /ACS or the IOMMU/, /cannot reach each other/],
     ['a log that begins like JSON', `{'lr': 0.1}\n${both(...SOCKETS, 'Connected all rings')}`, /communicate over TCP/],
     ['a plugin that does not return', both('P2P plugin IBext_v8'), /network plugin/],
     [
@@ -363,20 +358,20 @@ describe('the faults of a log that ends without an error', () => {
       /\(P2P\) copies/,
     ],
     ['hosts of one rack', both(RACK, 'Channel 00/0 : 3[3] -> 4[0] via P2P/MNNVL'), /IMEX/],
-    ['GPUs of one host on cards', info('a', cards('IB'), sent('IB/0'), ...ranks(2)), /cannot reach each other/],
+    ['GPUs of one host on NICs', info('a', nics('IB'), sent('IB/0'), ...ranks(2)), /cannot reach each other/],
     [
       'a port for reports that is in use',
       warn('client_support.cc', 'Call to bind failed: Address already in use') + info('a', DIRECT),
       /\(P2P\) copies/,
     ],
-    ['cards that are named and not found', `NCCL_IB_HCA=mlx5_0\n${both(...SOCKETS)}`, /no RDMA NIC was found/],
+    ['NICs that are named and not found', `NCCL_IB_HCA=mlx5_0\n${both(...SOCKETS)}`, /no RDMA NIC was found/],
     [
       'a plugin that is named and not used',
       `NCCL_NET_PLUGIN=spcx\n${both(...SOCKETS)}loss=3.2`,
       /named in `NCCL_NET_PLUGIN`/,
     ],
     [
-      'a test of the cards of one host that finds none',
+      'a test of the NICs of one host that finds none',
       `NCCL_SHM_DISABLE=1\n${info('a', ...SOCKETS, sent('Socket/0'), ...ranks(2), 'Connected all rings')}`,
       /disables shared memory and no RDMA NIC was found/,
     ],

@@ -157,7 +157,7 @@ describe('a table', () => {
     }
   });
 
-  it('is compared with the cards that the text above it describes', async () => {
+  it('is compared with the NICs that the text above it describes', async () => {
     const cases = [
       ['4 HDR cards', 'four NICs at 200 Gbps'],
       ['8 x A100, 2 x Mellanox ConnectX-5 VPI 100G NICs', 'two NICs at 100 Gbps'],
@@ -166,7 +166,7 @@ describe('a table', () => {
     const figures = '30000 35.79 67.11 0';
     const table = `${devices([...eight(A100), ...eight(A100)], 8)}${HEAD}1073741824 268435456 float sum -1 ${figures}\n`;
     const assumedWith = async (words: string) => (await first(`${words}\n${table}`)).diagnosis.assumed.join();
-    for (const [words, cards] of cases) assert.match(await assumedWith(words), new RegExp(`${cards}, because`));
+    for (const [words, nics] of cases) assert.match(await assumedWith(words), new RegExp(`${nics}, because`));
     assert.doesNotMatch(await assumedWith('A100 80G cards, 100G NICs'), /because/);
   });
 

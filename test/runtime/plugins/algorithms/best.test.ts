@@ -30,13 +30,13 @@ const MI250 = `topology mi250(nodes: count = 1) {
     for m in 0 ..< nodes, g in 0 ..< 16 { link gpu[m, g] <-> ib (bandwidth: 16 GB/s) }
   }
 }`;
-/** Two nodes of a kind, with a card for each rank. */
+/** Two nodes of a kind, with a NIC for each rank. */
 const twoOf = (kind: string, nRanks: number): string => `topology two {
   use ${kind}, bandwidth: 100 GB/s) as host[2]
   switch ib
   for m in 0 ..< 2, g in 0 ..< ${nRanks} { link host[m][g] <-> ib (bandwidth: 25 GB/s) }
 }`;
-/** Two switches of four GPUs in a node, and a card at one of them. */
+/** Two switches of four GPUs in a node, and a NIC at one of them. */
 const PCIE = `topology pcie {
   node gpu[2, 8]
   switch pci[2, 2]

@@ -1,4 +1,4 @@
-/** Parallel rings and trees use different network cards. */
+/** Parallel rings and trees use different NICs. */
 import assert from 'node:assert/strict';
 import type { Network } from '../../../../runtime/api/network.ts';
 import { proveAllReduce } from '../../../../runtime/collectives/proof/prove.ts';
@@ -12,7 +12,7 @@ const pod = (nodes: number, gpus = 8): Network =>
 
 describe('rings with channels', () => {
   for (const nodes of [2, 3, 4, 5, 8]) {
-    it(`take 2 (n - 1) S / (n c B) on ${nodes} nodes, with c cards of bandwidth B in use`, () => {
+    it(`take 2 (n - 1) S / (n c B) on ${nodes} nodes, with c NICs of bandwidth B in use`, () => {
       const network = pod(nodes);
       const n = 8 * nodes;
       for (const channels of [1, 2, 4, 8]) {
@@ -44,15 +44,15 @@ describe('rings with channels', () => {
 });
 
 describe('double trees with channels', () => {
-  it('send the same number of messages over every network card', () => {
+  it('send the same number of messages over every NIC', () => {
     const network = pod(4);
     const schedule = buildAlgorithm('doubleBinaryTree', network, { channels: 8, chunks: 2 });
     assert.equal(proveAllReduce(schedule, network), undefined);
-    const perCard = new Array<number>(8).fill(0);
+    const perNic = new Array<number>(8).fill(0);
     for (const { src, dst } of allTransfers(schedule)) {
       if (Math.floor(src / 8) === Math.floor(dst / 8)) continue;
-      perCard[src % 8]++;
+      perNic[src % 8]++;
     }
-    assert.equal(new Set(perCard).size, 1);
+    assert.equal(new Set(perNic).size, 1);
   });
 });

@@ -18,22 +18,22 @@ function timeOn(kind: string, values: Record<string, number>, blocks: number) {
 
 describe('reduction in the switches of a chain of nodes', () => {
   for (const nodes of sample([2, 3, 4], 3)) {
-    it(`takes the time of its formula on ${nodes} nodes, whose cards limit it`, () => {
+    it(`takes the time of its formula on ${nodes} nodes, whose NICs limit it`, () => {
       const { time } = timeOn('h100', { nodes }, 1024);
       const expected = (2 * (nodes - 1) * S) / (nodes * 8 * 50 * GB);
       assert(time >= expected && time < expected * 1.05, `expected ${expected} s, found ${time} s`);
     });
   }
 
-  itLong('is faster than the switches alone allow where the cards have time left, and not than the lower bound', () => {
+  itLong('is faster than the switches alone allow where the NICs have time left, and not than the lower bound', () => {
     const { time, least } = timeOn('h100', { nodes: 2, networkBandwidth: 150 * GB }, 2048);
     assert(Math.abs(least / ((2 * 15 * S) / (16 * (2 * 450 + 150) * GB)) - 1) < 1e-9);
     assert(time > least && time < ((1 + 1 / 16) * S) / (450 * GB), `found ${time} s, at least ${least} s`);
   });
 });
 
-describe('`nccl` on nodes with more cards than it has channels', () => {
-  it('uses all cards, which gains little', async () => {
+describe('`nccl` on nodes with more NICs than it has channels', () => {
+  it('uses all NICs, which gains little', async () => {
     const [chosen, given] = await runText(
       'allreduce 1 MiB on gb200(2, gpus: 65) using nccl(algorithm: Tree, protocol: LL, channels: n)',
       'vary n = [0, 64]',

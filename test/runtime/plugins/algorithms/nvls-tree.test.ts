@@ -8,7 +8,7 @@ const GB = 1e9;
 const S = 2 ** 30;
 
 describe('reduction in the switches of a node, and trees between nodes', () => {
-  for (const [nodes, card, factor] of sample(
+  for (const [nodes, nic, factor] of sample(
     [
       [2, 50, 1],
       [2, 400, 1],
@@ -17,13 +17,13 @@ describe('reduction in the switches of a node, and trees between nodes', () => {
     ],
     3,
   )) {
-    it(`takes the time of its formula on ${nodes} nodes with cards of ${card} GB/s`, () => {
-      const speeds = { bandwidth: 450 * GB, networkBandwidth: card * GB, inNetworkReduction: true };
+    it(`takes the time of its formula on ${nodes} nodes with NICs of ${nic} GB/s`, () => {
+      const speeds = { bandwidth: 450 * GB, networkBandwidth: nic * GB, inNetworkReduction: true };
       const network = buildTopology('superpod', { nodes, ...speeds });
       const schedule = buildAlgorithm('nvlsTree', network, { chunks: 256 });
       assert.equal(proveAllReduce(schedule, network), undefined);
       const { time } = simulateAnalytic(network, schedule, S);
-      const expected = Math.max((1.125 * S) / (450 * GB), (factor * S) / (8 * card * GB));
+      const expected = Math.max((1.125 * S) / (450 * GB), (factor * S) / (8 * nic * GB));
       assert(time >= expected * 0.99 && time < expected * 1.06, `expected ${expected} s, found ${time} s`);
     });
   }

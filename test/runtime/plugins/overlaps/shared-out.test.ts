@@ -57,13 +57,13 @@ describe('fsdp in groups', () => {
         `overlap ${overlap}`,
       )
     )[0];
-  // Two nodes of two ranks: NVLink of 1 MB/s, network cards of 0.25 MB/s.
+  // Two nodes of two ranks: NVLink of 1 MB/s, NICs of 0.25 MB/s.
   const nodes =
     'superpod(2, gpus: 2, bandwidth: 1 MB/s, latency: 0 s, networkBandwidth: 250 kB/s, networkLatency: 0 s)';
 
   it('gathers inside nodes, and reduces the parts of the ranks between them', async () => {
     const { stepTime, exposedTime, allReduces } = await run(nodes, 'fsdp(unit: 1 MB, group: 2)');
-    // The first gather; after the last layer its scatter, and an all-reduce of 0.5 MB over the network cards: 2 s.
+    // The first gather; after the last layer its scatter, and an all-reduce of 0.5 MB over the NICs: 2 s.
     near(exposedTime, 0.5 + 0.5 + 2);
     near(stepTime, 15 + 3);
     assert.equal(allReduces, 3 + 2 + 3 + 3);
@@ -76,7 +76,7 @@ describe('fsdp in groups', () => {
     near(exposedTime, 0.5 + 0.5 + 3 * 5 - 2 * 4);
   });
 
-  it('of all ranks equals fsdp without groups; smaller groups are faster over slow network cards', async () => {
+  it('of all ranks equals fsdp without groups; smaller groups are faster over slow NICs', async () => {
     const [one, all] = [await run(nodes, 'fsdp(unit: 1 MB, group: 4)'), await run(nodes, 'fsdp(unit: 1 MB)')];
     assert.deepEqual(one, all);
     const hybrid = await run(nodes, 'fsdp(unit: 1 MB, group: 2)', 'nccl');

@@ -27,7 +27,7 @@ describe('weakLink', () => {
     assert(Math.abs(late.wallClock! - (0.1 + 10 * whole)) < 1e-9, String(late.wallClock));
   });
 
-  it('leaves a GPU in its node if its NVLink is slower than its network card', async () => {
+  it('leaves a GPU in its node if its NVLink is slower than its NIC', async () => {
     const timeOf = async (noticed: boolean) => {
       const network = `weakLink(h100(4), from: 3, to: 32, noticed: ${noticed})`;
       return (await runText(`allreduce 64 MiB on ${network} using nccl(algorithm: NVLS)`))[0].time!;

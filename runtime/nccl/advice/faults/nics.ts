@@ -1,4 +1,4 @@
-/** Faults of network cards with RDMA. */
+/** Faults of NICs with RDMA. */
 import { isSpark } from '../../facts/gpu-facts.ts';
 import { type Fault, isBefore, RUNS, runWith, unlessSet, where } from '../remedy.ts';
 import { accessControlAdvice, vendorTools } from '../tools.ts';
@@ -21,7 +21,7 @@ export const wrongGid: Fault = (run) => {
   };
 };
 
-export const cardsApart: Fault = (run) => ({
+export const nicsApart: Fault = (run) => ({
   title: 'some NICs cannot reach each other: they are in different subnets or rails, or one is down',
   test:
     'run `ibstat` on both nodes; for each pair of NICs, run `ib_write_bw -d NIC -a` on one node and `ib_write_bw -d NIC -a HOST` on the other' +
@@ -33,8 +33,8 @@ export const cardsApart: Fault = (run) => ({
   shows: 'a NIC is down or cannot reach its peer',
 });
 
-/** Cards that join their own ports (`mlx5_bond_0`) carry RDMA, and the interface for sockets can be any bond. */
-export const bondedCards: Fault = ({ clues, facts }) =>
+/** NICs that join their own ports (`mlx5_bond_0`) carry RDMA, and the interface for sockets can be any bond. */
+export const bondedNics: Fault = ({ clues, facts }) =>
   !clues.bond || facts.linkLayer?.value === 'InfiniBand' || /bond/.test(facts.cards?.said.split(';')[0] ?? '')
     ? undefined
     : {
@@ -45,9 +45,9 @@ export const bondedCards: Fault = ({ clues, facts }) =>
         shows: RUNS,
       };
 
-export const mixedCards: Fault = ({ clues, facts: { cards, mostCards } }) => ({
+export const mixedNics: Fault = ({ clues, facts: { cards: nics, mostCards: mostNics } }) => ({
   title: 'NCCL mixes NICs of different networks, such as InfiniBand and RoCE, or picks different NICs on each node',
-  clue: clues.linkLayers ?? (cards && mostCards && [cards.said, mostCards.said]),
+  clue: clues.linkLayers ?? (nics && mostNics && [nics.said, mostNics.said]),
   test: "`ibstat` on each node shows each NIC's link layer; list only the NICs of one network in `NCCL_IB_HCA`",
   shows: RUNS,
 });
@@ -77,7 +77,7 @@ const withGpuDirect = (fault: Fault): Fault =>
     where(({ facts }) => facts.gpuDirect?.value !== false && !isSpark(facts), fault),
   );
 
-export const blockedCard: Fault = withGpuDirect((run) => ({
+export const blockedNic: Fault = withGpuDirect((run) => ({
   title: 'ACS or the IOMMU blocks the NICs from accessing GPU memory (GPUDirect RDMA)',
   test: `${runWith(run, 'NCCL_NET_GDR_LEVEL=LOC')} avoids this path. If that works: ${accessControlAdvice(run.facts)}`,
   shows: RUNS,
@@ -109,9 +109,9 @@ export const otherMtu: Fault = () => ({
   shows: RUNS,
 });
 
-export const unfitCard: Fault = (run) => ({
+export const unfitNic: Fault = (run) => ({
   title: 'NCCL has chosen a NIC that cannot do RDMA here, or whose driver does not match `libibverbs`',
-  clue: run.clues.otherCard,
+  clue: run.clues.otherNic,
   test:
     'run `ibv_devinfo` and `ib_write_bw -d NIC` where the job runs; list the working NICs in `NCCL_IB_HCA`. ' +
     `${runWith(run, 'NCCL_NET=Socket')} bypasses RDMA`,
@@ -119,25 +119,25 @@ export const unfitCard: Fault = (run) => ({
 });
 
 /** Without `=` in front, the names of `NCCL_IB_HCA` are prefixes. */
-export const cardsByPrefix: Fault = ({ facts: { settings, cards } }) => {
+export const nicsByPrefix: Fault = ({ facts: { settings, cards: nics } }) => {
   const chosen = settings.NCCL_IB_HCA;
   const names = /^\w+_\d+(?::\d)?(?:,\w+_\d+(?::\d)?)*$/.test(chosen?.value ?? '') ? chosen.value.split(',') : [];
-  const listed = Array.from(cards?.said.matchAll(/(\w+):\d+\//g) ?? [], ([, name]) => name);
+  const listed = Array.from(nics?.said.matchAll(/(\w+):\d+\//g) ?? [], ([, name]) => name);
   const stems = names.map((name) => name.split(':')[0]);
-  const other = listed.find((card) => !stems.includes(card) && stems.some((stem) => card.startsWith(stem)));
-  if (!other || !cards) return undefined;
+  const other = listed.find((nic) => !stems.includes(nic) && stems.some((stem) => nic.startsWith(stem)));
+  if (!other || !nics) return undefined;
   return {
     title: `\`NCCL_IB_HCA\` also selects \`${other}\`, because it matches names by prefix`,
-    clue: [chosen.said, cards.said],
+    clue: [chosen.said, nics.said],
     test: `write \`NCCL_IB_HCA==${chosen.value}\`, with a second \`=\``,
     shows: RUNS,
   };
 };
 
-export const missingCards: Fault = ({ clues }) =>
-  clues.noCards && {
+export const missingNics: Fault = ({ clues }) =>
+  clues.noNics && {
     title: 'NCCL finds no RDMA NIC, for example in a container without `/dev/infiniband` or `libibverbs`',
-    clue: clues.noCards,
+    clue: clues.noNics,
     test: '`ibv_devinfo`, run where the job runs, must list active NICs with the names in `NCCL_IB_HCA`',
     shows: RUNS,
   };
@@ -154,7 +154,7 @@ export const gdrCopy: Fault = (run) => ({
   shows: RUNS,
 });
 
-export const closedCard: Fault = () => ({
+export const closedNic: Fault = () => ({
   title: 'a node or container cannot open one of its NICs, so the nodes use different sets of NICs',
   test:
     '`ibv_devinfo`, run where the job runs, must list the same NICs on all nodes; give a container all of ' +
