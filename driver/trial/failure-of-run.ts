@@ -4,7 +4,7 @@ import type { Experiment } from '../../runtime/api/plan.ts';
 import { LARGE_LABELS } from '../../runtime/base/notes/data-note.ts';
 import { NOT_FINITE } from '../../runtime/base/notes/non-finite-loss.ts';
 import { notesOf } from '../../runtime/base/notes/note.ts';
-import { withCommas } from '../../runtime/base/units/format.ts';
+import { formatExponential, withCommas } from '../../runtime/base/units/format.ts';
 import type { PointResult } from '../../runtime/operations/point-result.ts';
 import { endsAboveStart } from '../../runtime/report/answers/risen-loss.ts';
 import { rounded } from '../../runtime/report/answers/words.ts';
@@ -69,7 +69,7 @@ function lackOfProgress({ metrics, notes, kept }: Finished, experiment: Experime
   if (notes?.includes(NO_MESSAGES)) return `the workers never communicate in ${steps} steps`;
   // Games and samplers have no loss that must fall.
   const target = targetOf(experiment);
-  if (target.metric !== 'loss' || target.best !== 'low' || (metrics.steps ?? 0) < MIN_STEPS) return undefined;
+  if (target.metric !== 'loss' || target.better !== 'lower' || (metrics.steps ?? 0) < MIN_STEPS) return undefined;
   // A history can lack the last step.
   const isComplete = kept?.course?.steps.at(-1) === metrics.steps;
   const losses = [...(kept?.course?.values.loss ?? []), ...(isComplete ? [] : [metrics.loss])];
@@ -84,5 +84,5 @@ function lackOfProgress({ metrics, notes, kept }: Finished, experiment: Experime
 /** A history has rounded samples, whose further digits `rounded` would print if they are integers. */
 function threeDigits(loss: number): string {
   const value = Number(loss.toPrecision(3));
-  return Math.abs(value) >= 1e9 ? value.toExponential().replace('e+', 'e') : rounded(value);
+  return Math.abs(value) >= 1e9 ? formatExponential(value, 3) : rounded(value);
 }

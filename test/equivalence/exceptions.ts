@@ -1,7 +1,7 @@
 /** Where a rewrite does change something. `documented` is the start of the reason in docs/reference/language.md. */
 import type { AstNode } from 'langium';
 import * as ast from '../../language/generated/ast.ts';
-import { goalOf } from '../../runtime/charts/drawing/metric-goal.ts';
+import { metricDirection } from '../../runtime/charts/drawing/metric-direction.ts';
 import { isInside, isPerStep, type Places, textOf } from './places.ts';
 
 export const EXCEPTIONS = {
@@ -22,7 +22,7 @@ export const EXCEPTIONS = {
       ast.isLetDeclaration(node) &&
       node.$container === experiment &&
       !directions[node.name] &&
-      goalOf({ label: name, unit: '' }) !== undefined,
+      metricDirection({ label: name, unit: '' }) !== undefined,
   },
   movedComparisons: {
     documented: 'A function or a column can serve several purposes',

@@ -92,9 +92,13 @@ export function formatQuantity(value: number, unit: string, digits = DIGITS): st
 export function formatNumber(value: number, digits = DIGITS): string {
   if (Number.isInteger(value) && Math.abs(value) < 1e15) return String(value);
   const size = Math.abs(value);
-  if (size >= 1e9 || size < 1e-4) return Number(value.toPrecision(digits)).toExponential().replace('e+', 'e');
+  if (size >= 1e9 || size < 1e-4) return formatExponential(value, digits);
   return String(Number(value.toPrecision(digits)));
 }
+
+/** `1.23e9`, with at most `digits` significant digits. */
+export const formatExponential = (value: number, digits: number): string =>
+  Number(value.toPrecision(digits)).toExponential().replace('e+', 'e');
 
 /** The value in all other readable units, for hover: `2 GB/s`, `1.863 GiB/s`, `16 Gbps`. */
 export function otherSpellings(value: number, dimensionUnit: string): string[] {

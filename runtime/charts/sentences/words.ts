@@ -1,13 +1,14 @@
 /** Phrases that all sentences about rankings share. */
 import type { Quantity } from '../../api/comparison.ts';
-import type { Goal } from '../drawing/metric-goal.ts';
+import type { Direction } from '../../api/run.ts';
+import { SUPERLATIVES } from '../drawing/metric-direction.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
 
 export const isDuration = ({ label, unit }: Quantity): boolean => unit === 's' && /time|clock/i.test(label);
 
 /** `is fastest`, `has the lowest loss`. */
-export const bestWords = (axis: Quantity, goal: Goal): string =>
-  goal === 'low' && isDuration(axis) ? 'is fastest' : `has the ${goal}est ${axis.label}`;
+export const bestWords = (axis: Quantity, better: Direction): string =>
+  better === 'lower' && isDuration(axis) ? 'is fastest' : `has the ${SUPERLATIVES[better]} ${axis.label}`;
 
 export const quoted = (name: string): string => `\`${unicodeText(name)}\``;
 

@@ -52,7 +52,7 @@ function collisionsIn(results: Results, points: readonly FinishedPoint[]): Note 
   const medianOf = ({ runs }: FinishedPoint): number => median(runs.map(costOf));
   const worstOf = (point: FinishedPoint): number => costOf(byCost(point).at(-1)!);
   const highest = (costAt: (point: FinishedPoint) => number) =>
-    ranked(points, (one) => (one.runs[0].collisions ? costAt(one) : undefined), 'high')[0];
+    ranked(points, (one) => (one.runs[0].collisions ? costAt(one) : undefined), 'higher')[0];
   const typical = highest(medianOf);
   const point = typical && typical.value < NOTICEABLE ? highest(worstOf) : typical;
   if (!point) return undefined;
@@ -97,7 +97,7 @@ function whenShared(nFlows: number, nPerStep: number | undefined): string {
 }
 
 function neighborsIn(results: Results, points: readonly FinishedPoint[]): Note | undefined {
-  const [point] = ranked(points, (one) => meanOf(one, SLOWDOWN_METRIC.name), 'high');
+  const [point] = ranked(points, (one) => meanOf(one, SLOWDOWN_METRIC.name), 'higher');
   if (!point) return undefined;
   const slowdowns = point.runs.map(({ metrics }) => metrics[SLOWDOWN_METRIC.name] ?? 1);
   const worst = slowdowns.reduce((a, b) => Math.max(a, b));

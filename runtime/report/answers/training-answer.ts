@@ -135,7 +135,7 @@ function arrivals(training: Training, comparison: Comparison, nArrived: number):
 /** The points that have a value of the metric in tables, best first. */
 function rankedBy(
   metric: string,
-  goal: Target['best'],
+  better: Direction | undefined,
   { points, results }: Pick<Training, 'points' | 'results'>,
 ): readonly RankedPoint[] {
   const meanAt = results.meansOf(results.readerOf());
@@ -143,11 +143,11 @@ function rankedBy(
     const mean = meanAt(point, metric, undefined);
     return typeof mean === 'number' ? mean : undefined;
   };
-  return ranked(points, valueAt, goal);
+  return ranked(points, valueAt, better);
 }
 
 function nearest({ points, target, results }: Training): Words {
-  const [best] = target.limit ? rankedBy(target.metric, target.best, { points, results }) : [];
+  const [best] = target.limit ? rankedBy(target.metric, target.better, { points, results }) : [];
   if (!best) return '';
   const value = rounded(best.value, target.unit);
   const ofMean = best.runs.some((run) => run.isMetOnlyByMean) ? ', for a mean that no worker has' : '';
@@ -158,7 +158,7 @@ function nearest({ points, target, results }: Training): Words {
     criterion: { form: 'final', quantity: { label, unit }, better },
     points: [best.runs[0].axes],
   });
-  const ofTarget = about(target.metric, target.unit, `${target.best ?? 'low'}er`);
+  const ofTarget = about(target.metric, target.unit, target.better ?? 'lower');
   return stating(
     text,
     { kind: 'best', ...ofTarget },
@@ -188,7 +188,7 @@ const LAST_VALUES = 'training/last-values';
 
 function singleRun(training: Training): Note | undefined {
   const { metric, unit } = training.target;
-  const [point] = rankedBy(metric, 'low', training);
+  const [point] = rankedBy(metric, 'lower', training);
   if (!point) return undefined;
   const { runs, value } = point;
   const time = meanOf(point, 'elapsedTime');
@@ -202,10 +202,10 @@ function singleRun(training: Training): Note | undefined {
 
 /** The verdict. If that is only about arrivals, a description adds the final values. */
 function lastValues(training: Training, { comparison, isOfChart }: Finding): readonly Note[] {
-  const { metric, unit, best } = training.target;
+  const { metric, unit, better } = training.target;
   const verdict = comparison ? describeComparison(comparison) : [];
   if (!comparison || verdict.length === 0) {
-    const all = rankedBy(metric, best, training);
+    const all = rankedBy(metric, better, training);
     if (all.length === 0) return [];
     const [from, to] = [all[0], all[all.length - 1]].map(({ value }) => rounded(value, unit));
     const text = `The ${metric} ends ${from === to ? `at ${to}` : `between ${from} and ${to}`}.`;

@@ -1,6 +1,7 @@
 /** Marks the cells of a table whose costs are only bounds, and says which of them may be bold. */
 import type { HeatmapModel, TableSummary } from '../../api/report.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { directionOfBest } from '../../charts/drawing/metric-direction.ts';
 import { type Entry, leadersOf, rank } from './ranking.ts';
 import type { ScoreAt } from './scores.ts';
 import { arriveTogether, boundOf, compareScores } from './verdict.ts';
@@ -32,7 +33,7 @@ export function withCostRanges(summary: TableSummary, points: HeatmapModel['cell
 
 /** Between exact values, and between runs with the same curve, bold marks the best mean without a test. */
 function resolvedLeaders(entries: readonly Entry[], { best }: TableSummary): readonly Entry[] {
-  const better = best === 'highest' ? 'higher' : 'lower';
+  const better = directionOfBest(best);
   const leaders = leadersOf(rank(entries, better));
   const isOpen = leaders.some(
     ({ score }) =>

@@ -65,7 +65,7 @@ export function historyChart(
   );
   const right = (!isFinal && BEYOND_ARRIVAL * Math.max(0, ...ends)) || Number.POSITIVE_INFINITY;
   const start = Math.max(...lines.map((line) => line[0]?.y ?? 0));
-  const top = isTarget && target.best === 'low' && start > 0 ? BEYOND_START * start : Number.POSITIVE_INFINITY;
+  const top = isTarget && target.better === 'lower' && start > 0 ? BEYOND_START * start : Number.POSITIVE_INFINITY;
   // A line that comes back from above stays whole.
   const all = lines.flatMap((line) => line.slice(0, line.findLastIndex(({ x, y }) => x <= right && y <= top) + 1));
   const highest = all.reduce((max, { y }) => Math.max(max, y), top);

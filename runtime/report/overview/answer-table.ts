@@ -11,6 +11,7 @@
 import type { Criterion, Quantity } from '../../api/comparison.ts';
 import type { Bound, ExperimentReport, HeatmapModel, PointValues, TableSummary } from '../../api/report.ts';
 import { compareWithinRounding } from '../../base/numbers/rounding.ts';
+import { directionOfBest } from '../../charts/drawing/metric-direction.ts';
 import { valueHeadings } from '../../charts/drawing/short-labels.ts';
 import { countOfArrivals, isSummary } from '../../charts/tables/summary-table.ts';
 import { criterionText } from '../comparison/sentences/phrases.ts';
@@ -168,7 +169,7 @@ function inOneColumn({ rows, columnLabels }: Layout, { x, y }: Scoreboard): Layo
 /** Best first. Misses follow the values, and then come the points without any number. */
 function byMean(a: Entry, b: Entry, { summary }: Scoreboard): number {
   if (a.mean !== null && b.mean !== null)
-    return (summary.best === 'highest' ? -1 : 1) * compareWithinRounding(a.mean, b.mean);
+    return (directionOfBest(summary.best) === 'higher' ? -1 : 1) * compareWithinRounding(a.mean, b.mean);
   const classOf = ({ mean, row, column }: Entry): number =>
     mean !== null ? 0 : typeof summary.lowerBounds?.[row][column] === 'number' ? 1 : 2;
   return classOf(a) - classOf(b);

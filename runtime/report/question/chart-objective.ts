@@ -6,7 +6,7 @@ import type { Chart, Experiment, Figure } from '../../api/plan.ts';
 import type { Direction } from '../../api/run.ts';
 import { figuresIn } from '../../base/expr/chart-figures.ts';
 import { namesIn } from '../../base/expr/walk.ts';
-import { goalOf, goalOfTable } from '../../charts/drawing/metric-goal.ts';
+import { directionOfBest, metricDirection, tableDirection } from '../../charts/drawing/metric-direction.ts';
 import { PROGRESS_METRICS } from '../../charts/drawing/progress-metrics.ts';
 import { infoOf } from '../charts/chart-data.ts';
 import { noteOnBisection } from '../charts/chart-networks.ts';
@@ -82,8 +82,7 @@ function isProgress({ expr }: Figure, { results: { quantities } }: Study): boole
 function directionOf(chart: Chart, study: Study): Direction | undefined {
   if (chart.kind === 'table') return directionOfTable(chart, study);
   const figure = figureIn(withCommonAxis(chart), RANKED_ARGUMENTS.get(chart.kind) ?? '');
-  const goal = figure && goalOf(infoOf(figure, study.results));
-  return goal && `${goal}er`;
+  return figure && metricDirection(infoOf(figure, study.results));
 }
 
 function directionOfTable(chart: Chart, { experiment, results }: Study): Direction | undefined {
@@ -91,9 +90,8 @@ function directionOfTable(chart: Chart, { experiment, results }: Study): Directi
   const figure = figureIn(chart, 'value');
   // A plugin's kind of this name has other arguments.
   if (!figure || !row || !digits || best?.is !== 'value' || best.value === 'none') return undefined;
-  if (best.value !== 'auto') return best.value === 'lowest' ? 'lower' : 'higher';
-  const goal = hasNoBestRow(chart, experiment, results) ? undefined : goalOfTable(infoOf(figure, results));
-  return goal && `${goal}er`;
+  if (best.value !== 'auto') return directionOfBest(best.value);
+  return hasNoBestRow(chart, experiment, results) ? undefined : tableDirection(infoOf(figure, results));
 }
 
 /** Whether the rows of a table are different collectives, or its quantity is no merit in this experiment. */

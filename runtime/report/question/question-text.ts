@@ -3,6 +3,7 @@
 import { isOperation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import { andList } from '../../base/text/and-list.ts';
+import { SUPERLATIVES } from '../../charts/drawing/metric-direction.ts';
 import { createStudy } from '../comparison/study.ts';
 import { collectResults } from '../results/results.ts';
 import { type Question, questionOf } from './question.ts';
@@ -23,7 +24,7 @@ export function questionText(experiment: Experiment): string {
 
 function criterionText({ criterion, progress }: Question, { run, isTimed }: Experiment): string {
   const { form, quantity, better } = criterion;
-  const best = better === 'lower' ? 'lowest' : 'highest';
+  const best = SUPERLATIVES[better];
   const costText = (label: string): string => {
     if (label === 'wallClock') return isTimed ? 'time' : 'time or steps';
     return label === 'step' ? 'steps' : label;

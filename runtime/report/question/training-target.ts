@@ -2,13 +2,14 @@
 
 import type { Expr } from '../../api/expr.ts';
 import { stopConditionOf } from '../../api/operations.ts';
-import { type Experiment, goalsOf } from '../../api/plan.ts';
+import { directionOfGoal, type Experiment, goalsOf } from '../../api/plan.ts';
+import type { Direction } from '../../api/run.ts';
 import { figuresIn } from '../../base/expr/chart-figures.ts';
 import { normalForm } from '../../base/expr/normal-form.ts';
 import { namesIn } from '../../base/expr/walk.ts';
 import { isGame } from '../../bodies/methods/problems/players.ts';
 import { bodiesIn } from '../../bodies/watch/measures-in.ts';
-import { goalOf } from '../../charts/drawing/metric-goal.ts';
+import { metricDirection } from '../../charts/drawing/metric-direction.ts';
 import { PROGRESS_METRICS } from '../../charts/drawing/progress-metrics.ts';
 import { visibleMetrics } from '../results/visible-metrics.ts';
 import { OF_TRAINING, traitsOf } from '../statistics/traits.ts';
@@ -18,7 +19,7 @@ export interface Target {
   readonly metric: string;
   readonly unit: string;
   /** Which values are better; `undefined` if that is not known. */
-  readonly best: 'low' | 'high' | undefined;
+  readonly better: Direction | undefined;
   /** The other side of the comparison of `until`. */
   readonly limit?: Expr;
 }
@@ -31,13 +32,13 @@ export function targetOf(experiment: Experiment): Target {
   const metrics = visibleMetrics(experiment);
   const condition = stopConditionOf(experiment.run);
   const compared = condition ? comparisonOf(normalForm(condition)) : [];
-  for (const { name, best, limit } of compared) {
+  for (const { name, better, limit } of compared) {
     const unit = metrics.find((metric) => metric.name === name)?.unit;
     const isFixed = !metrics.some((metric) => namesIn(limit).has(metric.name));
-    if (unit !== undefined && !BUDGETS.includes(name)) return { metric: name, unit, best, ...(isFixed && { limit }) };
+    if (unit !== undefined && !BUDGETS.includes(name)) return { metric: name, unit, better, ...(isFixed && { limit }) };
   }
   if (metrics.some(({ name }) => name === 'gradientNorm') && [...bodiesIn(experiment).keys()].some(isGame)) {
-    return { metric: 'gradientNorm', unit: '', best: 'low' };
+    return { metric: 'gradientNorm', unit: '', better: 'lower' };
   }
   // What every training measures says nothing about the quality of a sample.
   const candidates = isSampling(experiment)
@@ -45,18 +46,18 @@ export function targetOf(experiment: Experiment): Target {
     : metrics;
   const { name = '', unit = '' } =
     candidates.find((metric, i) =>
-      goalOf({ ...(i === 0 && traitsOf(metric.name, experiment)), label: metric.name, unit: '' }),
+      metricDirection({ ...(i === 0 && traitsOf(metric.name, experiment)), label: metric.name, unit: '' }),
     ) ??
     metrics[0] ??
     {};
-  return { metric: name, unit, best: goalOf({ ...traitsOf(name, experiment), label: name, unit }) };
+  return { metric: name, unit, better: metricDirection({ ...traitsOf(name, experiment), label: name, unit }) };
 }
 
 /** The metric that a search optimizes, unless it is a cost of reaching the target. */
 export function searchedTarget(experiment: Experiment): Target | undefined {
   const [goal] = goalsOf(experiment);
   const metric = visibleMetrics(experiment).find(({ name }) => name === goal?.label && !BUDGETS.includes(name));
-  return metric && { metric: metric.name, unit: metric.unit, best: goal.direction === 'minimize' ? 'low' : 'high' };
+  return metric && { metric: metric.name, unit: metric.unit, better: directionOfGoal(goal) };
 }
 
 /** The metric that the first chart shows, if its `y` reads exactly one. */
@@ -72,21 +73,21 @@ export function targetIn(expr: Expr | undefined, experiment: Experiment): Target
   return {
     metric: drawn.name,
     unit: drawn.unit,
-    best: isUnranked(drawn.name, experiment)
+    better: isUnranked(drawn.name, experiment)
       ? undefined
-      : goalOf({ ...traitsOf(drawn.name, experiment), label: drawn.name, unit: drawn.unit }),
+      : metricDirection({ ...traitsOf(drawn.name, experiment), label: drawn.name, unit: drawn.unit }),
   };
 }
 
 /** A comparison, read from both sides. */
-function comparisonOf(condition: Expr): readonly { name: string; best: 'low' | 'high'; limit: Expr }[] {
+function comparisonOf(condition: Expr): readonly { name: string; better: Direction; limit: Expr }[] {
   if (condition.op !== 'binary' || !/^[<>]/.test(condition.operator)) return [];
   const [small, large] = condition.operator.startsWith('<')
     ? [condition.left, condition.right]
     : [condition.right, condition.left];
   return [
-    ...(small.op === 'name' ? [{ name: small.name, best: 'low' as const, limit: large }] : []),
-    ...(large.op === 'name' ? [{ name: large.name, best: 'high' as const, limit: small }] : []),
+    ...(small.op === 'name' ? [{ name: small.name, better: 'lower' as const, limit: large }] : []),
+    ...(large.op === 'name' ? [{ name: large.name, better: 'higher' as const, limit: small }] : []),
   ];
 }
 

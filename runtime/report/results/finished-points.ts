@@ -1,6 +1,6 @@
 /** The finished points of an experiment with the means of their metrics, for answers and default charts. */
 import type { PointValues } from '../../api/report.ts';
-import type { SummaryRecord } from '../../api/run.ts';
+import type { Direction, SummaryRecord } from '../../api/run.ts';
 import { shortLabels } from '../../charts/drawing/short-labels.ts';
 import type { Results } from './results.ts';
 
@@ -43,14 +43,14 @@ export interface RankedPoint extends FinishedPoint {
 export function ranked(
   points: readonly FinishedPoint[],
   valueAt: (point: FinishedPoint) => number | undefined,
-  best: 'low' | 'high' = 'low',
+  better: Direction = 'lower',
 ): readonly RankedPoint[] {
   const valued: RankedPoint[] = [];
   for (const point of points) {
     const value = valueAt(point);
     if (value !== undefined) valued.push({ point: point.point, runs: point.runs, value });
   }
-  return valued.sort((a, b) => (best === 'low' ? a.value - b.value : b.value - a.value));
+  return valued.sort((a, b) => (better === 'lower' ? a.value - b.value : b.value - a.value));
 }
 
 /** In larger grids, labels are made to differ from those of so many points. */

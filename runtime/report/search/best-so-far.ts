@@ -1,6 +1,6 @@
 /** The best figure while a search goes on, for progress in a terminal. */
 import { mean } from 'simple-statistics';
-import type { Experiment } from '../../api/plan.ts';
+import { directionOfGoal, type Experiment } from '../../api/plan.ts';
 import type { RunRecord } from '../../api/run.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { judgeTrial } from './judge-trial.ts';
@@ -25,7 +25,7 @@ export function createBestSoFar(experiment: Experiment): (record: RunRecord) => 
     // A further run of a point can make it worse.
     const means = own.length > 0 ? [...values.values()].map((each) => mean(each)) : [best, found[0]];
     best = means.reduce((a, b) => Math.min(a, b));
-    text = `best ${goal.label} ${formatQuantity(goal.direction === 'minimize' ? best : -best, goal.unit)}`;
+    text = `best ${goal.label} ${formatQuantity(directionOfGoal(goal) === 'lower' ? best : -best, goal.unit)}`;
     return text;
   };
 }

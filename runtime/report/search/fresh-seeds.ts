@@ -3,7 +3,7 @@
  */
 
 import { mean } from 'simple-statistics';
-import type { Experiment } from '../../api/plan.ts';
+import { directionOfGoal, type Experiment } from '../../api/plan.ts';
 import type { FoundPoint } from '../../api/report.ts';
 import { intervalOfMean } from '../../base/expr/intervals.ts';
 import { describeOutcomes } from '../statistics/outcomes.ts';
@@ -21,7 +21,7 @@ export function valuesOfPoint(experiment: Experiment, trial: RankedTrial, nSeeds
   const valid = trial.fresh.map((record) => ({ outcome: judgeTrial(experiment, record) })).filter(isValid);
   const ofGoals = goals.map((goal, i) => valid.map((run) => goalValue(goal, run, i)));
   const statistics = statisticsOfRuns(experiment, trial.fresh).map(
-    (value, i) => value && (goals[i].direction === 'minimize' ? value : -value),
+    (value, i) => value && (directionOfGoal(goals[i]) === 'lower' ? value : -value),
   );
   const intervals =
     valid.length > 1 && ofGoals.map((values, i) => (statistics[i] === undefined ? intervalOfMean(values) : 0));

@@ -1,6 +1,6 @@
 /** What a search with `until` leaves open about its goals: their lower ends, and the trials that may be better than its best one. */
 import { stopConditionOf } from '../../api/operations.ts';
-import type { Experiment } from '../../api/plan.ts';
+import { directionOfGoal, type Experiment } from '../../api/plan.ts';
 import type { SearchResult } from '../../api/report.ts';
 import { createScores } from '../comparison/scores.ts';
 import { arriveTogether, earliestOf, mayStillLead, type Score } from '../comparison/verdict.ts';
@@ -24,7 +24,7 @@ export function createGoalRanges(planned: Experiment, { best, ranked }: Views): 
       const score = scoreAt(point);
       return (score && (score.isLowerBound ? score.value : earliestOf(score))) ?? null;
     });
-    const isRanked = results.costs?.hasInterval && goals.length === 1 && goals[0].direction === 'minimize';
+    const isRanked = results.costs?.hasInterval && goals.length === 1 && directionOfGoal(goals[0]) === 'lower';
     const nWithinResolution = isRanked ? countOverlapping(planned, ranked[point]) : 0;
     return {
       ...(lowerBounds.some((bound) => bound !== null) && { lowerBounds }),

@@ -2,7 +2,7 @@
 
 import type { Expr } from '../../api/expr.ts';
 import { stopConditionOf } from '../../api/operations.ts';
-import type { Experiment } from '../../api/plan.ts';
+import { directionOfGoal, type Experiment } from '../../api/plan.ts';
 import { asNumber, EvaluationError, evaluate } from '../../base/expr/evaluate.ts';
 import { normalForm } from '../../base/expr/normal-form.ts';
 import { groupAt } from '../../base/expr/row-at.ts';
@@ -30,9 +30,9 @@ export function judgeTrial(experiment: Experiment, record: TrialRecord): Outcome
   const [ending] = results.outcomesAt(0);
   const isLost = (ending === 'diverged' && !awaitsDivergence(until)) || hasNonFiniteLoss(record);
   const isMissed = ending === 'missed' || (isLost && typeof record.metrics.elapsedTime === 'number');
-  const values = goals.map(({ expr, direction }) => {
-    const value = valueIn(() => asNumber(evaluate(normalForm(expr, columns), scope), direction));
-    return direction === 'minimize' ? value : -value;
+  const values = goals.map((goal) => {
+    const value = valueIn(() => asNumber(evaluate(normalForm(goal.expr, columns), scope), goal.direction));
+    return directionOfGoal(goal) === 'lower' ? value : -value;
   });
   const finite = values.map((value) =>
     Number.isFinite(value) && (isMissed || !isLost) ? value : Number.POSITIVE_INFINITY,
@@ -51,13 +51,15 @@ export function statisticsOfRuns(
   experiment: Experiment,
   records: readonly TrialRecord[],
 ): readonly (number | undefined)[] {
-  return (experiment.search?.goals ?? []).map(({ expr, direction }) => {
-    const goal = records.length > 1 && normalForm(expr, experiment.columns);
+  return (experiment.search?.goals ?? []).map((goal) => {
+    const expr = records.length > 1 && normalForm(goal.expr, experiment.columns);
     const isStatistic = (part: Expr): boolean =>
-      part.op === 'fold' && part.over === null && !(part === goal && part.fn === 'mean');
-    if (!goal || !subexpressions(goal).some(isStatistic)) return undefined;
-    const value = valueIn(() => asNumber(evaluate(goal, resultsOfTrial(experiment, ...records).scopeAt(0)), direction));
-    return Number.isFinite(value) ? (direction === 'minimize' ? value : -value) : undefined;
+      part.op === 'fold' && part.over === null && !(part === expr && part.fn === 'mean');
+    if (!expr || !subexpressions(expr).some(isStatistic)) return undefined;
+    const value = valueIn(() =>
+      asNumber(evaluate(expr, resultsOfTrial(experiment, ...records).scopeAt(0)), goal.direction),
+    );
+    return Number.isFinite(value) ? (directionOfGoal(goal) === 'lower' ? value : -value) : undefined;
   });
 }
 

@@ -1,5 +1,5 @@
 /** Charts that every search has: its progress over the runs, and with two goals the front of both. */
-import type { Goal } from '../../api/plan.ts';
+import { directionOfGoal, type Goal } from '../../api/plan.ts';
 import {
   type ChartModelAxis,
   type ChartPoint,
@@ -69,16 +69,16 @@ export function frontChart([first, second]: readonly Goal[], searches: readonly 
 }
 
 /** Returns the value of the goal in the unit and with the sign that the file uses. */
-export function goalValue({ direction }: Goal, { outcome }: Pick<RankedTrial, 'outcome'>, index: number): number {
-  return direction === 'minimize' ? outcome.values[index] : -outcome.values[index];
+export function goalValue(goal: Goal, { outcome }: Pick<RankedTrial, 'outcome'>, index: number): number {
+  return directionOfGoal(goal) === 'lower' ? outcome.values[index] : -outcome.values[index];
 }
 
 /** Steps: a point where the best value changes, and one at the end. */
-function bestSoFar(points: readonly ChartPoint[], nRuns: number, { direction }: Goal): readonly ChartPoint[] {
+function bestSoFar(points: readonly ChartPoint[], nRuns: number, goal: Goal): readonly ChartPoint[] {
   const steps: ChartPoint[] = [];
   for (const point of points) {
     const before = steps.at(-1);
-    if (before && (direction === 'minimize' ? point.y >= before.y : point.y <= before.y)) continue;
+    if (before && (directionOfGoal(goal) === 'lower' ? point.y >= before.y : point.y <= before.y)) continue;
     if (before) steps.push({ x: point.x, y: before.y });
     steps.push(point);
   }

@@ -2,14 +2,14 @@
 
 import type { Expr } from '../../api/expr.ts';
 import type { Direction } from '../../api/run.ts';
-import { goalOf } from '../../charts/drawing/metric-goal.ts';
+import { metricDirection } from '../../charts/drawing/metric-direction.ts';
 
 export const BEST_FOLDS = { lower: 'min', higher: 'max' } as const;
 
 /** The direction that the name of a metric suggests, if `fold` selects the best value in that direction. */
 export function directionByName(fold: string, metric: string): Direction | undefined {
-  const goal = goalOf({ label: metric, unit: '' });
-  return goal && BEST_FOLDS[`${goal}er`] === fold ? `${goal}er` : undefined;
+  const better = metricDirection({ label: metric, unit: '' });
+  return better && BEST_FOLDS[better] === fold ? better : undefined;
 }
 
 /** The single name that a fold reads, without the selections of points and the means around it. */

@@ -5,7 +5,7 @@ import { OPTIONAL_METRICS } from '../../api/optional-metrics.ts';
 import type { Experiment, MetricTraits } from '../../api/plan.ts';
 import type { MetricInfo } from '../../api/run.ts';
 import { PAYLOAD_METRICS, TEAM_METRICS, TIME_METRICS, TRAINING_METRICS } from '../../api/training.ts';
-import { goalOf } from '../../charts/drawing/metric-goal.ts';
+import { metricDirection } from '../../charts/drawing/metric-direction.ts';
 import { isUnranked } from '../question/sampling.ts';
 
 export const OF_TRAINING: readonly MetricInfo[] = [
@@ -29,6 +29,6 @@ function migratedTraits(name: string, { run, measures, columns }: Experiment): M
   const isBuiltIn = isOperation('train', run) && !measures?.includes(name);
   const record = isBuiltIn && OF_TRAINING.find((metric) => metric.name === name);
   if (record) return record;
-  const goal = goalOf({ label: name, unit: '' });
-  return goal ? { better: `${goal}er` } : {};
+  const better = metricDirection({ label: name, unit: '' });
+  return better ? { better } : {};
 }

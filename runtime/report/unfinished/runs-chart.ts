@@ -40,9 +40,9 @@ function referenceOf(best: SummaryRecord, metric: string, target: Target): Chart
   return { name: `${name}, final value`, role: 'reference', points: [0, steps ?? 0].map((x) => ({ x, y })) };
 }
 
-function bestRun(records: readonly RunRecord[], { metric, best }: Target): SummaryRecord | undefined {
-  if (!best) return undefined;
-  const cost = ({ metrics }: SummaryRecord): number => (best === 'low' ? 1 : -1) * (metrics[metric] ?? Number.NaN);
+function bestRun(records: readonly RunRecord[], { metric, better }: Target): SummaryRecord | undefined {
+  if (!better) return undefined;
+  const cost = ({ metrics }: SummaryRecord): number => (better === 'lower' ? 1 : -1) * (metrics[metric] ?? Number.NaN);
   return records
     .filter((record) => record.type === 'summary')
     .filter((run) => !run.isStopped && !run.isFresh && !Number.isNaN(cost(run)))

@@ -9,11 +9,12 @@ import type {
   SeedMean,
   SeriesChartModel,
 } from '../../../api/report.ts';
+import type { Direction } from '../../../api/run.ts';
 import { answerNote } from '../../../base/notes/note.ts';
 import { roundedUp } from '../../../base/numbers/rounded-up.ts';
 import { bestUnit, formatQuantity, shownUnit } from '../../../base/units/format.ts';
 import { formatPosition } from '../../../base/units/format-progress.ts';
-import type { Goal } from '../../drawing/metric-goal.ts';
+import { SUPERLATIVES } from '../../drawing/metric-direction.ts';
 import { levelText, quoted } from '../words.ts';
 import { areEqual, leaders, ranked, tieWords } from './ranking.ts';
 
@@ -32,7 +33,7 @@ export const pointOfMean = ({ mean, ci95 = 0 }: SeedMean, x: ChartPoint['x'] = 0
 export function compareCurves(
   { x, y }: SeriesChartModel,
   series: readonly ChartSeries[],
-  goal: Goal,
+  better: Direction,
 ): Note | undefined {
   const arrived = series
     .flatMap(({ name, arrival }) => (arrival ? { name, ...arrival } : []))
@@ -40,11 +41,11 @@ export function compareCurves(
   const [first, next] = arrived;
   // Curves from several results can have different levels.
   if (!next || arrived.length < series.length || arrived.some(({ level }) => level !== first.level))
-    return bestAtEnd(y, series, goal);
+    return bestAtEnd(y, series, better);
   // All of them begin there.
   if (first.mean === 0 || areEqual(first.mean, next.mean))
-    return first.isBound ? bestAtEnd(y, series, goal) : undefined;
-  if (first.staysFrom >= next.mean) return bestAtEnd(y, series, goal);
+    return first.isBound ? bestAtEnd(y, series, better) : undefined;
+  if (first.staysFrom >= next.mean) return bestAtEnd(y, series, better);
   const reaches = `${quoted(first.name)} reaches ${levelText(y.label, formatQuantity(first.level, shownUnit(y)))}`;
   const [when, later] = [first, next].map((arrival) => arrivalText(arrival, x));
   const average = first.ci95 || next.ci95 ? ' on average' : '';
@@ -65,11 +66,11 @@ function arrivalText({ mean, isBound }: Arrival, x: ChartModelAxis): string {
 }
 
 /** `sgd ends with the lowest loss, 0.008; adam has 0.02`. */
-function bestAtEnd(y: ChartModelAxis, series: readonly ChartSeries[], goal: Goal): Note | undefined {
+function bestAtEnd(y: ChartModelAxis, series: readonly ChartSeries[], better: Direction): Note | undefined {
   const ends = series.flatMap(({ name, last }) => (last ? { name, point: pointOfMean(last) } : []));
   if (ends.length < Math.max(2, series.length)) return undefined;
-  const [best, tied] = leaders(ends, goal);
-  const next = tied ?? ranked(ends, goal)[1];
+  const [best, tied] = leaders(ends, better);
+  const next = tied ?? ranked(ends, better)[1];
   const [value, other] = [best, next].map(({ point }) => formatQuantity(point.y, shownUnit(y), 3));
   if (tied)
     return answerNote(
@@ -78,6 +79,6 @@ function bestAtEnd(y: ChartModelAxis, series: readonly ChartSeries[], goal: Goal
     );
   return answerNote(
     'chart/last-values',
-    `${quoted(best.name)} ends with the ${goal}est ${y.label}, ${value}; ${quoted(next.name)} has ${other}.`,
+    `${quoted(best.name)} ends with the ${SUPERLATIVES[better]} ${y.label}, ${value}; ${quoted(next.name)} has ${other}.`,
   );
 }

@@ -14,6 +14,7 @@ import {
   type SeriesChartModel,
   type TableSummary,
 } from '../../../api/report.ts';
+import type { Direction } from '../../../api/run.ts';
 import { studentQuantile } from '../../../base/expr/student-quantile.ts';
 import { answerNote } from '../../../base/notes/note.ts';
 import { compareWithinRounding, equalWithinRounding } from '../../../base/numbers/rounding.ts';
@@ -22,7 +23,7 @@ import { hasPositions } from '../../drawing/chart-forms.ts';
 import { drawnAxes, groupLabel } from '../../drawing/drawn-axes.ts';
 import { facetsOf } from '../../drawing/facets.ts';
 import { isCurveChart } from '../../drawing/is-curve.ts';
-import { type Goal, goalOf } from '../../drawing/metric-goal.ts';
+import { directionOfBest, metricDirection, SUPERLATIVES } from '../../drawing/metric-direction.ts';
 import { labelledSeries } from '../../drawing/series-looks.ts';
 import { looksLikeValueOf, shortLabels, valueHeadings } from '../../drawing/short-labels.ts';
 import { linearScaling } from '../linear-scaling.ts';
@@ -48,23 +49,23 @@ function sentenceOf(chart: ChartModel, withLead: boolean): Note | undefined {
   if (chart.kind === 'heatmap' && chart.summary ? chart.summary.bounds : chart.hasBounds) return undefined;
   if (chart.kind === 'heatmap')
     return chart.summary ? bestRow(chart, chart.summary) : (byLabels(chart) ?? bestCell(chart));
-  const goal = chart.x.label === SEARCH_RUNS ? undefined : goalOf(chart.y);
-  if (!goal || chart.contours || chart.isStacked || !hasPositions(chart.kind)) return undefined;
+  const better = chart.x.label === SEARCH_RUNS ? undefined : metricDirection(chart.y);
+  if (!better || chart.contours || chart.isStacked || !hasPositions(chart.kind)) return undefined;
   const isCurve: boolean = isCurveChart(chart);
-  if (chart.facets) return isCurve && !chart.isDefault ? bestInFacets(chart, chart.facets.axis, goal) : undefined;
+  if (chart.facets) return isCurve && !chart.isDefault ? bestInFacets(chart, chart.facets.axis, better) : undefined;
   // A sensitivity chart shows the trials of a search, whose noise is not known.
   if (chart.isDefault && chart.x.limits) return undefined;
   const series = comparedSeries(chart);
-  if (isCurve) return chart.isDefault ? undefined : compareCurves(chart, series, goal);
-  const scaling = goal === 'high' ? linearScaling(chart, series) : undefined;
+  if (isCurve) return chart.isDefault ? undefined : compareCurves(chart, series, better);
+  const scaling = better === 'higher' ? linearScaling(chart, series) : undefined;
   if (scaling) return answerNote('chart/scaling', scaling);
   if (chart.unreached?.length && series.length === 1 && series[0].points.length === 1)
     return answerNote('chart/only-one', onlyOne(chart, series[0].points[0]));
-  if (series.length === 1 && drawnAxes(chart).groups) return bestGroup(chart, series[0].points, goal);
+  if (series.length === 1 && drawnAxes(chart).groups) return bestGroup(chart, series[0].points, better);
   if (series.length < 2) return undefined;
   const compared = transposed(chart) ?? { series, x: namedAxis(chart) };
-  const sentence = bestSeries(compared.series, compared.x, goal, bestWords(chart.y, goal));
-  const lead = withLead && finalLead(chart, series, goal);
+  const sentence = bestSeries(compared.series, compared.x, better, bestWords(chart.y, better));
+  const lead = withLead && finalLead(chart, series, better);
   if (!sentence || !lead) return sentence;
   const { text, data } = sentence;
   return { ...sentence, text: `${text.slice(0, -1)}: ${lead}.`, data: { ...data, withoutLead: text } };
@@ -81,7 +82,7 @@ const comparedSeries = ({ series, x }: SeriesChartModel): readonly ChartSeries[]
   (series.some(({ name }) => looksLikeValueOf(name, x)) ? series : labelledSeries(series)).filter(hasResults);
 
 /** Compares the ends of the curves in each plot. */
-function bestInFacets(chart: SeriesChartModel, label: string, goal: Goal): Note | undefined {
+function bestInFacets(chart: SeriesChartModel, label: string, better: Direction): Note | undefined {
   const plots = facetsOf(chart);
   const series = (plots[0]?.series ?? []).map((one, i) => ({
     ...one,
@@ -95,8 +96,8 @@ function bestInFacets(chart: SeriesChartModel, label: string, goal: Goal): Note 
       }) => (last ? pointOfMean(last, title) : []),
     ),
   }));
-  const words = `ends with the ${goal}est ${chart.y.label}`;
-  return bestSeries(comparedSeries({ ...chart, series }), { label, unit: '', scale: 'linear' }, goal, words);
+  const words = `ends with the ${SUPERLATIVES[better]} ${chart.y.label}`;
+  return bestSeries(comparedSeries({ ...chart, series }), { label, unit: '', scale: 'linear' }, better, words);
 }
 
 /** With algorithms on the x axis and a series per size, the algorithms compete: the smallest size always wins. */
@@ -116,11 +117,11 @@ function transposed(chart: SeriesChartModel): Pick<SeriesChartModel, 'series' | 
 }
 
 /** `localSgd is fastest: 31 s; sgd needs 2.8 times as long`. */
-function bestGroup(chart: SeriesChartModel, points: readonly ChartPoint[], goal: Goal): Note | undefined {
+function bestGroup(chart: SeriesChartModel, points: readonly ChartPoint[], better: Direction): Note | undefined {
   const { y, x } = chart;
   const named = points.map((point) => ({ name: drawnAxes(chart).labelOf(point.x), point }));
-  const [best, tied] = leaders(named, goal);
-  const next = tied ?? ranked(named, goal)[1];
+  const [best, tied] = leaders(named, better);
+  const next = tied ?? ranked(named, better)[1];
   if (!next) return undefined;
   const name = typeof best.point.x === 'number' ? `${x.label} = ${best.name}` : quoted(best.name);
   const other = typeof next.point.x === 'number' ? next.name : quoted(next.name);
@@ -132,7 +133,7 @@ function bestGroup(chart: SeriesChartModel, points: readonly ChartPoint[], goal:
   const winner = typeof best.point.x === 'number' ? name : best.name;
   return answerNote(
     'chart/best',
-    `${name} ${bestWords(y, goal)}: ${formatQuantity(best.point.y, shownUnit(y))}; ${other} ${comparison(y, best.point.y, next.point.y)}.`,
+    `${name} ${bestWords(y, better)}: ${formatQuantity(best.point.y, shownUnit(y))}; ${other} ${comparison(y, best.point.y, next.point.y)}.`,
     { winner },
   );
 }
@@ -159,8 +160,8 @@ function bestRow(
 ): Note | undefined {
   // Without a spread, a difference between medians may be noise.
   if (best === 'none' || isStatistic) return undefined;
-  const goal = best === 'lowest' ? 'low' : 'high';
-  const worst = goal === 'low' ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY;
+  const better = directionOfBest(best);
+  const worst = better === 'lower' ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY;
   const factor = nSeeds > 1 ? studentQuantile(nSeeds - 1) / Math.sqrt(nSeeds) : 0;
   const series = valueHeadings(y, y.values).map((name, r) => ({
     name,
@@ -174,17 +175,17 @@ function bestRow(
   }));
   if (series.filter(({ points }) => points.length > 0).length < 2) return undefined;
   // A bold mean can be within the noise.
-  const plain = bestWords(value, goal);
+  const plain = bestWords(value, better);
   const hasSpread = deviations.flat().some(Boolean);
   const words = hasSpread ? plain.replace(/^is /, 'is clearly ').replace(/^has /, 'clearly has ') : plain;
   const winner = (rows: readonly ChartSeries[], along: ChartModelAxis, plural?: string): Note =>
-    bestSeries(rows, along, goal, words, plural) ??
+    bestSeries(rows, along, better, words, plural) ??
     winsNote(`No ${y.label} ${hasSpread ? words : `alone ${words}`} at any ${along.label}.`, along);
   if (groups)
     return winner(acrossGroups(series, y.values, groups), { label: 'setting', unit: '', scale: 'linear' }, 'settings');
   if (x.values.length > 1) return winner(series, x);
   const points = series.flatMap((row) => row.points.map((point) => ({ ...point, x: row.name })));
-  return bestGroup({ kind: 'bar', title, x: y, y: value, series: [{ name: '', points }] }, points, goal);
+  return bestGroup({ kind: 'bar', title, x: y, y: value, series: [{ name: '', points }] }, points, better);
 }
 
 /** Joins the rows that differ only in their group, with which their names end. */
@@ -206,9 +207,9 @@ function acrossGroups(
 
 /** If one axis has labels, they are compared at each value of the other, as the lines of a chart are. */
 function byLabels({ x, y, value, cells }: HeatmapModel): Note | undefined {
-  const goal = goalOf(value);
+  const better = metricDirection(value);
   const [ofX, ofY] = [x, y].map(({ values }) => values.every((at) => typeof at === 'string'));
-  if (!goal || ofX === ofY) return undefined;
+  if (!better || ofX === ofY) return undefined;
   const [names, along] = ofX ? [x, y] : [y, x];
   const series = shortLabels(names.values.map(String)).map((name, i) => ({
     name,
@@ -217,17 +218,17 @@ function byLabels({ x, y, value, cells }: HeatmapModel): Note | undefined {
       return cell === null ? [] : [{ x: at, y: cell }];
     }),
   }));
-  return bestSeries(series, along, goal, bestWords(value, goal));
+  return bestSeries(series, along, better, bestWords(value, better));
 }
 
 /** `The lowest loss, 0.12, is at lr = 0.1, momentum = 0.9`. */
 function bestCell({ x, y, value, cells }: HeatmapModel): Note | undefined {
-  const goal = goalOf(value);
-  if (!goal) return undefined;
+  const better = metricDirection(value);
+  if (!better) return undefined;
   let best: { readonly cell: number; readonly row: number; readonly column: number } | undefined;
   cells.forEach((row, r) => {
     row.forEach((cell, column) => {
-      if (cell !== null && (!best || (goal === 'low' ? -1 : 1) * compareWithinRounding(cell, best.cell) > 0))
+      if (cell !== null && (!best || (better === 'lower' ? -1 : 1) * compareWithinRounding(cell, best.cell) > 0))
         best = { cell, row: r, column };
     });
   });
@@ -244,6 +245,6 @@ function bestCell({ x, y, value, cells }: HeatmapModel): Note | undefined {
   const others = nOthers > 0 ? `, and in ${nOthers} more ${nOthers === 1 ? 'cell' : 'cells'}` : '';
   return answerNote(
     'chart/best-cell',
-    `The ${goal}est ${value.label}, ${formatQuantity(best.cell, shownUnit(value))}, is at ${at(x, best.column)}, ${at(y, best.row)}${others}.`,
+    `The ${SUPERLATIVES[better]} ${value.label}, ${formatQuantity(best.cell, shownUnit(value))}, is at ${at(x, best.column)}, ${at(y, best.row)}${others}.`,
   );
 }

@@ -1,10 +1,10 @@
 /** Says how far a series that wins at every x is ahead at the largest x. */
 
 import type { ChartSeries, SeriesChartModel } from '../../../api/report.ts';
+import type { Direction } from '../../../api/run.ts';
 import { andList } from '../../../base/text/and-list.ts';
 import { formatQuantity, shownUnit } from '../../../base/units/format.ts';
 import { groupLabel } from '../../drawing/drawn-axes.ts';
-import type { Goal } from '../../drawing/metric-goal.ts';
 import { quoted } from '../words.ts';
 import { leaders, type Named, ranked } from './ranking.ts';
 
@@ -12,15 +12,19 @@ import { leaders, type Named, ranked } from './ranking.ts';
 const MAX_RIVALS = 3;
 
 /** `at 64 MiB, by a factor of 1.65 over ring2d and 3.71 over ring`. Plain numbers are given as they are. */
-export function finalLead({ x, y }: SeriesChartModel, series: readonly ChartSeries[], goal: Goal): string | undefined {
+export function finalLead(
+  { x, y }: SeriesChartModel,
+  series: readonly ChartSeries[],
+  better: Direction,
+): string | undefined {
   const places = [...new Set(series.flatMap(({ points }) => points.map((point) => point.x)))];
   if (places.length < 2 || !places.every((place) => typeof place === 'number')) return undefined;
   const pointsAt = (place: number): readonly Named[] =>
     series.flatMap(({ name, points }) => points.filter((point) => point.x === place).map((point) => ({ name, point })));
   const end = places.reduce((a, b) => Math.max(a, b));
-  const [best, ...others] = ranked(pointsAt(end), goal);
+  const [best, ...others] = ranked(pointsAt(end), better);
   const winsAt = (place: number): boolean => {
-    const [first, tied] = leaders(pointsAt(place), goal);
+    const [first, tied] = leaders(pointsAt(place), better);
     return pointsAt(place).length > 1 && !tied && first?.name === best.name;
   };
   const rivals = others.slice(0, MAX_RIVALS);
@@ -33,7 +37,7 @@ export function finalLead({ x, y }: SeriesChartModel, series: readonly ChartSeri
     return `${where}, ${shown(best)} against ${andList(rivals.map((one) => `${shown(one)} for ${quoted(one.name)}`))}`;
   }
   const factors = rivals.map(({ name, point }) => {
-    const factor = goal === 'low' ? point.y / best.point.y : best.point.y / point.y;
+    const factor = better === 'lower' ? point.y / best.point.y : best.point.y / point.y;
     return `${formatQuantity(factor, '', 3)} over ${quoted(name)}`;
   });
   return `${where}, by a factor of ${andList(factors)}`;

@@ -1,7 +1,7 @@
 /** Ranks the points that a sentence compares. Points are tied if their bands overlap, or without bands, within 1 %. */
 import type { ChartPoint } from '../../../api/report.ts';
+import type { Direction } from '../../../api/run.ts';
 import { equalWithinRounding } from '../../../base/numbers/rounding.ts';
-import type { Goal } from '../../drawing/metric-goal.ts';
 
 export interface Named {
   readonly name: string;
@@ -30,11 +30,11 @@ export const tieWords = (a: ChartPoint, b: ChartPoint): string =>
       : 'differ by at most 1 %';
 
 /** Best first. */
-export const ranked = (all: readonly Named[], goal: Goal): readonly Named[] =>
-  all.toSorted((a, b) => (goal === 'low' ? a.point.y - b.point.y : b.point.y - a.point.y));
+export const ranked = (all: readonly Named[], better: Direction): readonly Named[] =>
+  all.toSorted((a, b) => (better === 'lower' ? a.point.y - b.point.y : b.point.y - a.point.y));
 
 /** The best, followed by those that are tied with it. */
-export function leaders(all: readonly Named[], goal: Goal): readonly Named[] {
-  const sorted = ranked(all, goal);
+export function leaders(all: readonly Named[], better: Direction): readonly Named[] {
+  const sorted = ranked(all, better);
   return sorted.filter(({ point }) => areTied(point, sorted[0].point));
 }
