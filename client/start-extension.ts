@@ -182,7 +182,8 @@ function onRequest(client: SynclineLanguage, runs: RunController, results: Resul
     void writeChoice(client, source ?? uri, experiment, { repeat: OFFERED_REPEAT }).then(
       (isWritten) => isWritten && onRequest(client, runs, results, { type: 'run' }),
     );
-  } else void revealLine(source ?? uri, request.line);
+  } else if (request.type === 'reveal') void revealLine(source ?? uri, request.line);
+  else request satisfies never;
 }
 
 export async function stopExtension(): Promise<void> {

@@ -79,6 +79,12 @@ interface Current {
   isQuick: boolean;
 }
 
+/** The messages that concern the current run. */
+type RunRequest = Exclude<
+  FromPanel,
+  { type: 'ready' | 'drawn' | 'received' | 'image' | 'charts' | 'closePoint' | 'setLive' }
+>;
+
 /** Least ms between comparisons of the whole text with that of the run. */
 const COMPARE_INTERVAL = 300;
 /** ms of the longest run that follows edits. */
@@ -120,14 +126,16 @@ export function createResults({
     } else if (current) answer(message, current);
   });
 
-  function answer(message: FromPanel, run: Current): void {
+  function answer(message: RunRequest, run: Current): void {
     const { session, experiment, file, text, lines } = run;
     const { name } = experiment;
+    const isOpen = editor.file() === file;
     if (message.type === 'cancel') session.cancel();
     else if (message.type === 'stopPoint') session.stopPoint(message.axes);
     else if (message.type === 'run') onRunAgain(name);
-    else if (message.type === 'reveal' && editor.file() === file) onReveal(message.line);
-    else if (message.type === 'revealLink') void revealLink(run, message);
+    else if (message.type === 'reveal') {
+      if (isOpen) onReveal(message.line);
+    } else if (message.type === 'revealLink') void revealLink(run, message);
     else if (message.type === 'changes') {
       void offersOf(run, message).then((offers) => frame.post({ type: 'offers', nth: message.nth, offers }));
     } else if (message.type === 'tune') {
@@ -152,18 +160,20 @@ export function createResults({
       void import('./save.ts').then(({ askToSaveModel }) =>
         askToSaveModel(experiment, session.view().report, message.axes),
       );
-    } else if (message.type === 'writeChart' && editor.file() === file) {
-      void write(name, writtenChoice(session.view().report, message.chart, message.choice));
-    } else if (message.type === 'writeBest' && editor.file() === file) {
+    } else if (message.type === 'writeChart') {
+      if (isOpen) void write(name, writtenChoice(session.view().report, message.chart, message.choice));
+    } else if (message.type === 'writeBest') {
       const { report } = session.view();
       const found = report && foundValuesOf(report);
-      if (found) void write(name, { found });
-    } else if (message.type === 'writeRepeat' && editor.file() === file) {
-      void write(name, { repeat: OFFERED_REPEAT }).then(() => onRunAgain(name));
+      if (isOpen && found) void write(name, { found });
+    } else if (message.type === 'writeRepeat') {
+      if (isOpen) void write(name, { repeat: OFFERED_REPEAT }).then(() => onRunAgain(name));
     } else if (message.type === 'saveData' || message.type === 'saveChart') {
       const chart = message.type === 'saveChart' ? message.chart : undefined;
       void save(chart);
-    }
+    } else if (message.type === 'debugPoint' || message.type === 'openPlugin') {
+      // The playground has no debugger and no plugins, so its panel does not offer these actions.
+    } else message satisfies never;
   }
 
   async function detailsOf(

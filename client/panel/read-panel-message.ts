@@ -4,9 +4,10 @@ import * as v from 'valibot';
 import { LINE_DRAWINGS } from '../../runtime/api/chart.ts';
 import type { ParamValue } from '../../runtime/api/descriptor.ts';
 import { REPLAYS } from '../../runtime/api/point-details.ts';
-import { SERIES_FORMS } from '../../runtime/api/report.ts';
+import { type ChartModel, SERIES_FORMS } from '../../runtime/api/report.ts';
 import { CHANGED_PARTS } from '../../runtime/api/training-explanation.ts';
 import { shownChartSchema } from '../../runtime/base/records/chart-schema.ts';
+import type { SameShape, Shape, ShapeOfSchema } from '../../runtime/base/records/same-shape.ts';
 import { valuesByName } from '../../runtime/base/records/values-by-name.ts';
 import type { FromPanel } from '../messages.ts';
 
@@ -36,9 +37,10 @@ const choice = v.strictObject({
   scale: v.optional(v.picklist(['linear', 'log'])),
 });
 
-const earlier = v.exactOptional(
-  v.strictObject({ run: v.pipe(v.string(), v.regex(/^[\w-]+$/)), model: shownChartSchema }),
-);
+/** Charts share their schema with stored reports, so `Twins` does not compare their fields. */
+const chartModel: v.GenericSchema<unknown, ChartModel> = shownChartSchema;
+
+const earlier = v.exactOptional(v.strictObject({ run: v.pipe(v.string(), v.regex(/^[\w-]+$/)), model: chartModel }));
 
 const sourceLine = { file: v.exactOptional(v.string()), line: v.pipe(count, v.minValue(1)) };
 const settingPath = v.tupleWithRest([v.picklist(CHANGED_PARTS)], name);
@@ -112,7 +114,7 @@ const schema = v.variant('type', [
   }),
   v.strictObject({ type: v.literal('saveModel'), axes }),
   v.strictObject({ type: v.literal('debugPoint'), axes }),
-  v.strictObject({ type: v.literal('charts'), models: v.array(shownChartSchema) }),
+  v.strictObject({ type: v.literal('charts'), models: v.array(chartModel) }),
   v.strictObject({ type: v.literal('drawChart'), nth: count, chart: count, choice, earlier }),
   v.strictObject({ type: v.literal('writeChart'), chart: count, choice }),
   v.strictObject({
@@ -121,7 +123,10 @@ const schema = v.variant('type', [
     // The signature of a PNG, followed by Base64.
     png: v.nullable(v.pipe(v.string(), v.maxLength(LARGEST_IMAGE), v.regex(/^iVBORw0KGgo[A-Za-z0-9+/]*={0,2}$/))),
   }),
-]) satisfies v.GenericSchema<unknown, FromPanel>;
+]);
+
+/** Compiles only if the schema has exactly the messages and fields of `FromPanel`. */
+export type Twins = SameShape<Shape<FromPanel>, ShapeOfSchema<typeof schema>, Shape<FromPanel>>;
 
 /** `undefined` for invalid data. */
 export function readPanelMessage(data: unknown): FromPanel | undefined {

@@ -120,7 +120,8 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPanel>) => {
   if (data?.type === 'show') {
     current = { source: data.source, view: data.view };
     show(data.view);
-  } else if (data?.type === 'change' && current) {
+  } else if (data?.type === 'change') {
+    if (!current) return;
     const view = withDifference(incomplete ?? current.view, data.difference) as ResultsView;
     incomplete = data.isPart && view;
     if (incomplete) return post({ type: 'received' });
@@ -141,7 +142,9 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPanel>) => {
     post({ type: 'charts', models: charts.shown() });
   } else if (data?.type === 'paint') {
     post({ type: 'image', chart: data.chart, png: charts.image(data.chart, data.width) ?? null });
-  }
+  } else if (data?.type === 'offers') {
+    // `explanation/change-controls.ts` has its own listener, because it is loaded on demand.
+  } else data satisfies never;
 });
 onThemeChange(() => {
   charts.restyle();
