@@ -1,6 +1,10 @@
 /**
  * Reads the transfers of a schedule in batches of typed arrays. Bounds, proofs and lists all give `emit` the same sink,
  * so that its code is optimized once, and have plain loops themselves.
+ *
+ * For example, if step 4 calls `out.reduce(7, 0, 1)` and `out.copy(2, 1, 0, 3)`, `take` gets a batch of `length` 2:
+ *
+ *     step [4, 4]   op [REDUCE, COPY]   chunk [7, 2]   src [0, 1]   dst [1, 0]   count [1, 3]   path, after [-1, -1]
  */
 import { COPY, REDUCE, type Schedule, type TransferSink } from '../../api/schedule.ts';
 
@@ -43,39 +47,50 @@ export const readSteps: ReadSteps = (schedule, first, end, taker) => {
 
 function createReader(): ReadSteps {
   const batch = new Batch();
-  const { step, src, dst, chunk, count, op, path, after } = batch;
+  // The arrays are read from the batch once, because `add` runs for every transfer.
+  const {
+    step: steps,
+    op: ops,
+    chunk: chunks,
+    src: srcs,
+    dst: dsts,
+    count: counts,
+    path: paths,
+    after: afters,
+  } = batch;
   let taker: BatchTaker | undefined;
-  let now = 0;
+  let step = 0;
 
-  const pass = (): void => {
+  const flush = (): void => {
     taker!.take(batch);
     batch.length = 0;
     batch.isExact = true;
   };
-  const add = (kind: number, first: number, from: number, to: number, n = 1, via = -1, wait = -1): void => {
+  const add = (op: number, chunk: number, src: number, dst: number, count = 1, path = -1, after = -1): void => {
     const i = batch.length++;
-    step[i] = now;
-    op[i] = kind;
-    chunk[i] = first;
-    src[i] = from;
-    dst[i] = to;
-    count[i] = n;
-    path[i] = via;
-    after[i] = wait;
-    const hasEnds = (first | 0) === first && (from | 0) === from && (to | 0) === to;
-    if (!(hasEnds && (n | 0) === n && (via | 0) === via && (wait | 0) === wait)) batch.isExact = false;
-    if (batch.length === BATCH_CAPACITY) pass();
+    steps[i] = step;
+    ops[i] = op;
+    chunks[i] = chunk;
+    srcs[i] = src;
+    dsts[i] = dst;
+    counts[i] = count;
+    paths[i] = path;
+    afters[i] = after;
+    // `x | 0` equals `x` only for integers of 32 bits.
+    const hasExactEnds = (chunk | 0) === chunk && (src | 0) === src && (dst | 0) === dst;
+    if (!(hasExactEnds && (count | 0) === count && (path | 0) === path && (after | 0) === after)) batch.isExact = false;
+    if (batch.length === BATCH_CAPACITY) flush();
   };
   // Algorithms may call them without `out`.
   const out: TransferSink = { reduce: add.bind(undefined, REDUCE), copy: add.bind(undefined, COPY) };
 
   return (schedule, first, end, given) => {
     taker = given;
-    for (now = first; now < end; now++) {
-      if (2 * batch.length >= BATCH_CAPACITY) pass();
-      schedule.emit(now, out);
+    for (step = first; step < end; step++) {
+      if (2 * batch.length >= BATCH_CAPACITY) flush();
+      schedule.emit(step, out);
     }
-    pass();
+    flush();
     taker = undefined;
   };
 }

@@ -24,6 +24,12 @@ export interface ProfiledCollective {
  */
 export const [COMPUTE, SEND, SYNC, WAIT] = [-1, -2, -3, -4];
 
+export const isCollective = (what: number): boolean => what >= 0;
+
+/**
+ * `[10, 25, 65, 7, COMPUTE]` is a computation that the host launched at 10 us, and that ran on stream 7 from 25 to 65 us.
+ * With 3 as its last item, it would be a kernel of `collectives[3]`.
+ */
 export type Task = readonly [called: number, start: number, end: number, stream: number, what: number];
 
 export interface Profile {

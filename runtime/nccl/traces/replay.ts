@@ -5,8 +5,11 @@
  *
  * Traces do not say which collective a kernel waits for, unless that was late. With the `fewest` waits only those
  * count; with the `most`, every wait of a stream is for all collectives so far that had ended when the kernel started.
+ *
+ * For example, a collective ran from 100 to 300 us, and a kernel on another stream from 305 to 400 us. The gap of 5 us
+ * shows that the kernel waited for it. If the transfer takes 50 us longer in the replay, the kernel runs from 355 to 450 us.
  */
-import { COMPUTE, type Profile, SYNC, type Task, WAIT } from './profile.ts';
+import { COMPUTE, isCollective, type Profile, SYNC, type Task, WAIT } from './profile.ts';
 
 export type Waits = 'fewest' | 'most';
 
@@ -18,21 +21,24 @@ export interface Replayed {
 }
 
 /** A moment as it was recorded, and in the replay. */
-type Moment = readonly [then: number, now: number];
+type Moment = readonly [recorded: number, replayed: number];
 
-/** Microseconds between the end of a collective and a kernel that has waited for it. */
-const SEEN = 15;
-/** Collectives among which a kernel looks for the one that it waits for. */
-const RECENT = 256;
+/** A kernel that starts within so many microseconds after a collective is taken to have waited for it. An estimate. */
+const MAX_WAIT_GAP = 15;
+/** A search for the awaited task looks at so many of the latest ones, which bounds the time of a replay. */
+const MAX_SEARCHED = 256;
 
+const isOnHost = (what: number): boolean => what === WAIT || what === SYNC;
+
+/** The start in the replay of a task that was recorded at `start`: it keeps its gap to the latest of its causes. */
 function startAfter(start: number, causes: readonly Moment[]): number {
-  let then = Number.NEGATIVE_INFINITY;
-  let now = Number.NEGATIVE_INFINITY;
+  let recorded = Number.NEGATIVE_INFINITY;
+  let replayed = Number.NEGATIVE_INFINITY;
   for (const cause of causes) {
-    then = Math.max(then, cause[0]);
-    now = Math.max(now, cause[1]);
+    recorded = Math.max(recorded, cause[0]);
+    replayed = Math.max(replayed, cause[1]);
   }
-  return now + Math.max(0, start - then);
+  return replayed + Math.max(0, start - recorded);
 }
 
 /** The ends of tasks, in the order of their calls. */
@@ -50,11 +56,11 @@ class Ends {
   latestBefore(time: number, count = this.all.length): Moment | undefined {
     const { all, latestUpTo } = this;
     let latest: Moment | undefined;
-    let then = -1;
-    for (let i = count - 1; i >= Math.max(0, count - RECENT) && latestUpTo[i] > then; i--) {
-      if (!(all[i][0] <= time && all[i][0] > then)) continue;
+    let recorded = -1;
+    for (let i = count - 1; i >= Math.max(0, count - MAX_SEARCHED) && latestUpTo[i] > recorded; i--) {
+      if (!(all[i][0] <= time && all[i][0] > recorded)) continue;
       latest = all[i];
-      then = latest[0];
+      recorded = latest[0];
     }
     return latest;
   }
@@ -74,7 +80,7 @@ function* replayRank(
   const spans: (readonly [number, number])[] = [];
   let [hostDelay, nAwaited] = [0, 0];
   for (const [called, start, end, stream, what] of tasks) {
-    if (what === WAIT || what === SYNC) {
+    if (isOnHost(what)) {
       // The host goes on as long after the GPU, or after its own call, as it did.
       const before = what === SYNC ? done.latestBefore(end) : undefined;
       if (before) hostDelay = Math.max(start + hostDelay, before[1]) - Math.max(start, before[0]);
@@ -84,23 +90,25 @@ function* replayRank(
     }
     const causes: Moment[] = [[called, called + hostDelay], streams.get(stream) ?? [0, 0]];
     if (what === COMPUTE) {
-      const seen = sent.latestBefore(start);
+      const previous = sent.latestBefore(start);
       const awaited = sent.latestBefore(start, nAwaited);
-      if (seen && start - seen[0] < SEEN) causes.push(seen);
+      if (previous && start - previous[0] < MAX_WAIT_GAP) causes.push(previous);
       if (awaited) causes.push(awaited);
-    } else causes.push(...[...streams.values()].filter(([then]) => then <= start));
+    } else causes.push(...[...streams.values()].filter(([recorded]) => recorded <= start));
     const begin = startAfter(start, causes);
-    const finish = what >= 0 ? end + (yield [what, begin - (end - collectives[what].transfer)]) : begin + end - start;
+    const finish = isCollective(what)
+      ? end + (yield [what, begin - (end - collectives[what].transfer)])
+      : begin + end - start;
     if (what !== COMPUTE) sent.add([end, finish]);
     streams.set(stream, [end, finish]);
     done.add([end, finish]);
     spans.push([begin, finish]);
   }
   const first = tasks.reduce(
-    (least, task) => (task[4] > SYNC ? Math.min(least, task[1]) : least),
+    (least, [, start, , , what]) => (isOnHost(what) ? least : Math.min(least, start)),
     Number.POSITIVE_INFINITY,
   );
-  const last = done.all.reduce((most, [, now]) => Math.max(most, now), first);
+  const last = done.all.reduce((most, [, replayed]) => Math.max(most, replayed), first);
   return { time: last - first, spans: spans.map(([from, to]) => [Math.max(0, from - first), Math.max(0, to - first)]) };
 }
 
@@ -108,7 +116,9 @@ function* replayRank(
 export function replay(profile: Profile, transferOf: (collective: number) => number, waits: Waits): Replayed {
   const { ranks, collectives } = profile;
   const nPresent = new Int32Array(collectives.length);
-  for (const { tasks } of ranks) for (const task of tasks) if (task[4] >= 0) nPresent[task[4]]++;
+  for (const { tasks } of ranks) {
+    for (const [, , , , what] of tasks) if (isCollective(what)) nPresent[what]++;
+  }
   const runs = ranks.map(({ tasks }) => replayRank(tasks, profile, waits));
   const results: Replayed[] = [];
   const arrived = new Map<number, { readonly rank: number; readonly delay: number }[]>();

@@ -1,6 +1,9 @@
 /**
  * Lists in a dry run that checks indices. A list of vectors is a list of shapes; an item that is not known is
  * `undefined`, so that the length stays known. Lists are never changed in place.
+ *
+ * For example, a list of two 3 x 4 matrices is `[{ rows: 3, columns: 4 }, { rows: 3, columns: 4 }]`. After an assignment
+ * at an unknown index it is `[undefined, undefined]`: the shapes are lost, but the index 2 is still reported as an error.
  */
 import type { InstructionOf } from '../program.ts';
 import { haveSameShape, type Shape } from '../tensor.ts';
@@ -28,18 +31,24 @@ export function withItemSet(list: unknown, [index, ...rest]: readonly unknown[],
 export const mapShapes = (value: unknown, change: (shape: Shape) => Shape | undefined): unknown =>
   Array.isArray(value) ? value.map((item) => mapShapes(item, change)) : value && change(value as Shape);
 
-/** The result of a call that takes a list of vectors. */
+/**
+ * What a dry run knows of the result of a predefined function (a `Word`) that takes a list of vectors. For a vector, that
+ * is its outline: the shape without the components. `context` has the sizes of the model and the number of workers.
+ *
+ * For the list above, its length is 2, and its item 1 and its sum are both `{ rows: 3, columns: 4 }`. If the shapes of the
+ * items differ, the sum is `undefined`.
+ */
 export function outlineOfListCall(
-  { word, target }: InstructionOf<'call'>,
+  { word: callee, target }: InstructionOf<'call'>,
   args: readonly unknown[],
-  around: Around,
+  context: Around,
 ): unknown {
   const list = args.find(Array.isArray);
   if (!list || target.form === 'vectors') return list;
-  if (word.isStatic) return list.length;
-  if (word.selectsItem) return args.length === 2 ? list[args[1] as number] : undefined;
+  if (callee.isStatic) return list.length;
+  if (callee.selectsItem) return args.length === 2 ? list[args[1] as number] : undefined;
   // Items of equal shape are combined like gathered vectors.
   const [first] = list;
   if (!first || !list.every((item) => item && haveSameShape(item, first))) return undefined;
-  return word.joinsItems ? first : outlineOfCall(word, args.with(args.indexOf(list), first), around);
+  return callee.joinsItems ? first : outlineOfCall(callee, args.with(args.indexOf(list), first), context);
 }
