@@ -49,12 +49,10 @@ gradients that are 64 times as large give the same bytes.`,
     }),
   },
   examples: ['lion(lr: 0.01)', 'lion(lr: 0.001, beta1: 0.95, beta2: 0.98)', 'lion(lr: 0.01, weightDecay: 0.1)'],
-  metrics: [],
   check: ({ beta1, beta2 }) => [...belowOne('beta1', beta1), ...belowOne('beta2', beta2)],
   // The steps do not grow with the gradient, so they do not follow a differential equation of it.
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
-  requires: () => [],
   build: ({ lr, beta1, beta2, weightDecay }) =>
     gradientMethod({
       init: (dimension) => ({ momentum: new Float64Array(dimension) }),

@@ -89,7 +89,6 @@ ranks; if two ranks have no link, the message takes several.
       year: 2009,
     },
   ],
-  params: {},
   examples: ['rungRing'],
   requires: ({ nRanks }) => {
     if (nRanks % 2 === 0 && nRanks >= 4) return [];

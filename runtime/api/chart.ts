@@ -4,6 +4,7 @@
  * runs anywhere.
  */
 
+import { completeKind, type Definition, type NoParams } from './definition.ts';
 import type { Descriptor, Params, PlainValue, ValuesOf } from './descriptor.ts';
 import type { NetworkDetail, RecordedNetwork } from './network-picture.ts';
 import type { Bound, ChartModel, SeriesForm } from './report.ts';
@@ -112,8 +113,10 @@ export interface ChartDescriptor<P extends Params = Params> extends Descriptor<P
 
 export type ChartValue = PlainValue | FigureInfo | AxisInfo;
 
-export function defineChart<const P extends Params>(descriptor: Omit<ChartDescriptor<P>, 'category'>): ChartDescriptor {
-  return { category: 'chart', ...descriptor } as unknown as ChartDescriptor;
+export function defineChart<const P extends Params = NoParams>(
+  descriptor: Definition<ChartDescriptor<P>>,
+): ChartDescriptor {
+  return completeKind('chart', descriptor);
 }
 
 /** Arguments of a `chart` line by name, as text. */

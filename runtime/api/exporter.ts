@@ -2,6 +2,8 @@
  * A file format for the results of an experiment, for `syncline run --format markdown` and for *Save Data* in the
  * panel.
  */
+
+import { completeKind, type Definition, type NoParams } from './definition.ts';
 import type { Descriptor, Params, ValuesOf } from './descriptor.ts';
 import type { ExperimentReport } from './report.ts';
 import type { RunInput } from './run-input.ts';
@@ -37,8 +39,8 @@ export interface ExportContext {
   readonly inputs?: readonly RunInput[];
 }
 
-export function defineExporter<const P extends Params>(
-  descriptor: Omit<ExporterDescriptor<P>, 'category'>,
+export function defineExporter<const P extends Params = NoParams>(
+  descriptor: Definition<ExporterDescriptor<P>>,
 ): ExporterDescriptor {
-  return { category: 'exporter', ...descriptor } as unknown as ExporterDescriptor;
+  return completeKind('exporter', descriptor);
 }

@@ -2,6 +2,8 @@
  * Symmetry groups that act on iterates: kinds that are the value of a parameter `group`. `Symmetry` describes a group,
  * so that densities and samplers can compare theirs; `Action` applies it to vectors.
  */
+
+import { completeKind, type Definition, type NoParams } from './definition.ts';
 import type { Descriptor, Params, ValuesOf } from './descriptor.ts';
 import type { Finding } from './issue.ts';
 
@@ -42,6 +44,8 @@ export interface GroupDescriptor<P extends Params = Params> extends Descriptor<P
   action(values: ValuesOf<P>, dimension: number): Action;
 }
 
-export function defineGroup<const P extends Params>(descriptor: Omit<GroupDescriptor<P>, 'category'>): GroupDescriptor {
-  return { category: 'group', ...descriptor } as unknown as GroupDescriptor;
+export function defineGroup<const P extends Params = NoParams>(
+  descriptor: Definition<GroupDescriptor<P>>,
+): GroupDescriptor {
+  return completeKind('group', descriptor, { requires: () => [] });
 }

@@ -3,6 +3,8 @@
  * reads one file format. The columns have the names that experiments use for axes and metrics, so that one file can be
  * used in any chart.
  */
+
+import { completeKind, type Definition, type NoParams } from './definition.ts';
 import type { Descriptor, Params, ValuesOf } from './descriptor.ts';
 
 export interface MeasuredRow {
@@ -26,8 +28,8 @@ export interface MeasurementDescriptor<P extends Params = Params> extends Descri
   read(values: ValuesOf<P>): readonly MeasuredRow[];
 }
 
-export function defineMeasurement<const P extends Params>(
-  descriptor: Omit<MeasurementDescriptor<P>, 'category'>,
+export function defineMeasurement<const P extends Params = NoParams>(
+  descriptor: Definition<MeasurementDescriptor<P>>,
 ): MeasurementDescriptor {
-  return { category: 'measurement', ...descriptor } as unknown as MeasurementDescriptor;
+  return completeKind('measurement', descriptor);
 }

@@ -2,6 +2,8 @@
  * A training framework, such as Megatron-LM: how fast its kernels are, which communication overlaps with them, what it
  * keeps in memory, and how a plan translates to its flags. On the same GPUs, frameworks differ by a third in speed.
  */
+
+import { completeKind, type Definition, type NoParams } from './definition.ts';
 import type { Descriptor, Params, PlainValue, ValuesOf } from './descriptor.ts';
 import type { LanguageModel } from './language-model.ts';
 import type { FullDivision, Gpu, PipelineEnds } from './pretraining.ts';
@@ -196,8 +198,8 @@ export interface ProgramDescriptor<P extends Params = Params> extends Descriptor
   read?(text: string): TrainingSettings | undefined;
 }
 
-export function defineProgram<const P extends Params>(
-  descriptor: Omit<ProgramDescriptor<P>, 'category'>,
+export function defineProgram<const P extends Params = NoParams>(
+  descriptor: Definition<ProgramDescriptor<P>>,
 ): ProgramDescriptor {
-  return { category: 'program', ...descriptor } as unknown as ProgramDescriptor;
+  return completeKind('program', descriptor);
 }

@@ -3,6 +3,8 @@
  * optimizers carry over from one laboratory to another. The loss itself does not, so its scaling law is fitted to the
  * user's runs.
  */
+
+import { completeKind, type Definition, type NoParams } from './definition.ts';
 import type { Descriptor, Params, ValuesOf } from './descriptor.ts';
 import type { LanguageModel } from './language-model.ts';
 
@@ -97,8 +99,8 @@ export const productOf = (a: Ranged, b: Ranged): Ranged => ({
   high: a.high * b.high,
 });
 
-export function defineScaling<const P extends Params>(
-  descriptor: Omit<ScalingDescriptor<P>, 'category'>,
+export function defineScaling<const P extends Params = NoParams>(
+  descriptor: Definition<ScalingDescriptor<P>>,
 ): ScalingDescriptor {
-  return { category: 'scaling', ...descriptor } as unknown as ScalingDescriptor;
+  return completeKind('scaling', descriptor);
 }

@@ -12,7 +12,6 @@ export const myKind = defineAggregator({
     // TODO: the publication that describes it.
     { authors: 'A. Author', title: 'A title', venue: 'A venue', year: 2024 },
   ],
-  params: {},
   examples: ['myKind'],
   /** The rule tolerates a share of corrupted workers below this value. */
   breakdown: () => 0,

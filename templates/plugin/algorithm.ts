@@ -14,7 +14,6 @@ export const myKind = defineAlgorithm({
     // TODO: the publication that describes it.
     { authors: 'A. Author', title: 'A title', venue: 'A venue', year: 2024 },
   ],
-  params: {},
   examples: ['myKind'],
   // TODO: return a finding for each requirement that the network does not meet, with a code, a message and a hint.
   requires: (_shape, _values) => [],

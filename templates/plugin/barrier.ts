@@ -13,7 +13,6 @@ they are fewer than half of the workers.
     // TODO: the publication that describes it.
     { authors: 'A. Author', title: 'A title', venue: 'A venue', year: 2024 },
   ],
-  params: {},
   examples: ['myKind'],
   // TODO: the workers that a step waits for. `Barrier` describes the possible values.
   rule: (_values, nWorkers) => ({ waitsFor: 'first', count: Math.ceil(nWorkers / 2) }),

@@ -13,7 +13,6 @@ sums.
     // TODO: the publication that describes it.
     { authors: 'A. Author', title: 'A title', venue: 'A venue', year: 2024 },
   ],
-  params: {},
   examples: ['myKind'],
   /** Whether the expected value of the received gradient is the gradient. */
   unbiased: () => false,

@@ -13,7 +13,6 @@ other engines find a shorter time if all links are equal and their latency is lo
     // TODO: the publication that describes it.
     { authors: 'A. Author', title: 'A title', venue: 'A venue', year: 2024 },
   ],
-  params: {},
   examples: ['myKind'],
   // TODO: the time until the last transfer is complete, and the busy time of each link.
   simulate: (network, { schedule, nTransfers }, size) => ({

@@ -12,7 +12,6 @@ export const myKind = defineGroup({
     // TODO: the publication that describes it.
     { authors: 'A. Author', title: 'A title', venue: 'A venue', year: 2024 },
   ],
-  params: {},
   examples: ['myKind'],
   /** Symmetries that generate the group; none for a single element. */
   symmetries: () => [],

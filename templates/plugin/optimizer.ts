@@ -18,7 +18,6 @@ export const myKind = defineOptimizer({
   written: `optimizer myKind(lr: positive, lrSchedule: schedule = constantRate) {
   x = x - lr * lrSchedule(step) * gradient
 }`,
-  metrics: [],
   // Length of a step for a constant gradient of length 1; null if steps do not grow with the gradient.
   facts: ({ lr }) => ({ effectiveStep: lr }),
   bounds: () => ({}),

@@ -13,7 +13,6 @@ for comparisons.
     // TODO: the publication that describes it.
     { authors: 'A. Author', title: 'A title', venue: 'A venue', year: 2024 },
   ],
-  params: {},
   examples: ['myKind'],
   // TODO: group the gradients into messages. Gradients are in the order in which they are ready, and all must be sent.
   messages: (gradients) =>

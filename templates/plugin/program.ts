@@ -14,7 +14,6 @@ flags, and \`syncline import\` reads its command lines.
     // TODO: the publication that describes it.
     { authors: 'A. Author', title: 'A title', venue: 'A venue', year: 2024 },
   ],
-  params: {},
   examples: ['myKind'],
   // TODO: what differs from Megatron-LM, such as `products`, the fraction of peak FLOP/s that matmuls reach. List the
   // steps that you have compared in `comparisons`; results then state their error.

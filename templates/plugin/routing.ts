@@ -14,7 +14,6 @@ of a leaf then receive over different spines.
     // TODO: the publication that describes it.
     { authors: 'A. Author', title: 'A title', venue: 'A venue', year: 2024 },
   ],
-  params: {},
   examples: ['myKind'],
   // TODO: add `isRandom` if the flows depend on the seed, and `hasShares` or `flows` if a message is split.
   isMinimal: true,

@@ -15,7 +15,6 @@ mixtures of experts, for which a plan has only the time of a step.
     // TODO: the publication that describes it.
     { authors: 'A. Author', title: 'A title', venue: 'A venue', year: 2024 },
   ],
-  params: {},
   examples: ['myKind'],
   // TODO: the tokens for the loss of AdamW, over its tokens.
   factor(_, { weights, hasExperts }) {

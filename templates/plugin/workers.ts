@@ -12,7 +12,6 @@ export const myKind = defineWorkers({
     // TODO: the publication that describes it.
     { authors: 'A. Author', title: 'A title', venue: 'A venue', year: 2024 },
   ],
-  params: {},
   examples: ['myKind'],
   facts: () => ({ nWorkers: 1, nCorrupted: 0, needsLabels: false, isPlain: true }),
   // TODO: `combined` writes the gradient for a step, `each` all workers' gradients, `own` one worker's gradient.

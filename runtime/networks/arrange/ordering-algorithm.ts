@@ -3,18 +3,19 @@
  * schedules get the numbers of the file again, so that it makes no difference how a file numbers its ranks.
  */
 import type { Collective } from '../../api/collective.ts';
+import type { Definition, NoParams } from '../../api/definition.ts';
 import { type AlgorithmDescriptor, defineAlgorithm, type Params, type ValuesOf } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
 import { type Arranged, arranged, inverse } from './arrange.ts';
 import { asRated } from './nominal-speeds.ts';
 import { inNumbersOfFile } from './renumber-schedule.ts';
 
-type Described<P extends Params> = Omit<AlgorithmDescriptor<P>, 'category' | 'ordersRanks'> & {
+type Described<P extends Params> = Definition<Omit<AlgorithmDescriptor<P>, 'ordersRanks'>> & {
   /** Whether these values, or this collective, name ranks by their numbers in the file. The algorithm then keeps these. */
   readonly keepsNumbers?: (values: ValuesOf<P>, collective?: Collective) => boolean;
 };
 
-export function defineOrderingAlgorithm<const P extends Params>({
+export function defineOrderingAlgorithm<const P extends Params = NoParams>({
   keepsNumbers = () => false,
   ...descriptor
 }: Described<P>): AlgorithmDescriptor {

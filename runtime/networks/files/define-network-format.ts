@@ -4,7 +4,8 @@ import type { Graph } from './graph.ts';
 import { GRAPH_PARAMS, topologyOfGraph } from './topology-of-graph.ts';
 
 export interface NetworkFormat
-  extends Pick<Descriptor, 'name' | 'summary' | 'doc' | 'cites' | 'examples' | 'calledElsewhere'> {
+  extends Pick<Descriptor, 'name' | 'summary' | 'doc' | 'examples' | 'calledElsewhere'>,
+    Partial<Pick<Descriptor, 'cites'>> {
   /** Texts of small files, on which the conformance tests run. */
   readonly samples: readonly string[];
   /** Lines of the text end with `\n`. Throws a `FileError` for a wrong file. */

@@ -60,7 +60,6 @@ The breakdown point is then a fraction of the total weight.
   examples: ['centeredClipping(radius: 1)', 'centeredClipping(radius: 3, iterations: 3, center: median)'],
   takesWeights: true,
   breakdown: () => 0.5,
-  requires: () => [],
   remembers: ({ center }) => center === 'previous',
   build: ({ radius, iterations, center }, { nWorkers, dimension }) => {
     const previous = new Float64Array(center === 'previous' ? dimension : 0);

@@ -63,7 +63,6 @@ others; with 51, it does not.`,
   ignoresZeros: true,
   takesWeights: true,
   breakdown: () => 0.5,
-  requires: () => [],
   build: ({ tolerance, maxIterations }, { nWorkers, dimension }) => {
     const solve = createWeiszfeld(nWorkers, dimension, tolerance, maxIterations);
     const unfinished = new Float64Array(1);

@@ -26,14 +26,12 @@ have no separate reply.
       year: 2019,
     },
   ],
-  params: {},
   examples: ['majority'],
   addsUp: true,
   replyBits: 1,
   votesOnSigns: true,
   takesWeights: true,
   breakdown: () => 0.5,
-  requires: () => [],
   build: (_values, { nWorkers, dimension }) => {
     const equal = new Float64Array(nWorkers).fill(1);
     return {

@@ -23,11 +23,9 @@ export const mean = defineAggregator({
       year: 1981,
     },
   ],
-  params: {},
   examples: ['mean'],
   addsUp: true,
   breakdown: () => 0,
-  requires: () => [],
   onDevice: 'build',
   build: (_values, { nWorkers, dimension }) => ({
     state: {},

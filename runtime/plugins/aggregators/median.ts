@@ -29,12 +29,10 @@ The breakdown point is then a fraction of the total weight.
       year: 2018,
     },
   ],
-  params: {},
   calledElsewhere: ['coordinate median', 'coordinate-wise median'],
   examples: ['median'],
   takesWeights: true,
   breakdown: () => 0.5,
-  requires: () => [],
   onDevice: 'build',
   build: (_values, { nWorkers, dimension }) => {
     const medians = currentDevice()

@@ -45,7 +45,6 @@ ranks at 1 GiB, it is half of the time of \`ring\` within 1 %, like \`ring_bi\` 
   examples: ['bidirectionalRing', 'bidirectionalRing(order: rank)'],
   byLinks: 'oneForm',
   keepsNumbers: ({ order }) => order === 'rank',
-  requires: () => [],
   build: (network, { order }) => {
     const { nRanks } = network.shape;
     const rankAt = ringOrder(network, order);

@@ -21,9 +21,7 @@ times slower than a ring, and recursive doubling has half of its latencies.
       year: 2005,
     },
   ],
-  params: {},
   examples: ['binomialTree', 'binomialTree()'],
-  requires: () => [],
   build: ({ shape: { nRanks } }) => {
     const nRounds = Math.ceil(Math.log2(nRanks));
     return {

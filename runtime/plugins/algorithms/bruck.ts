@@ -50,7 +50,6 @@ steps and bytes on all networks.`,
   },
   examples: ['bruck', 'bruck(order: farFirst)'],
   calledElsewhere: ['pat'],
-  requires: () => [],
   exchange: (_network, _values, loads) => bruckExchange(loads),
   build: ({ shape: { nRanks } }, { order }) => {
     const nRounds = Math.ceil(Math.log2(nRanks));

@@ -35,7 +35,6 @@ change the dimension at different times and wait for each other. A side of 2 onl
       year: 2024,
     },
   ],
-  params: {},
   examples: ['bucket', 'bucket()'],
   requires: needsTorus,
   build: ({ shape: { nRanks, grid } }) => {

@@ -29,7 +29,6 @@ the statistics of the MultiTree authors, whose mapping differs but has the same 
       year: 2020,
     },
   ],
-  params: {},
   examples: ['hdrm', 'hdrm()'],
   requires: needsBiGraph,
   build: ({ shape }) => {

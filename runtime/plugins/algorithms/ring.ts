@@ -65,7 +65,6 @@ the same within 0.11 % (8 and 64 ranks, 1 MiB to 1 GiB). On k x k grids with eve
   byLinks: 'oneForm',
   searchesRings: ({ channels }) => channels > 1,
   keepsNumbers: ({ order }) => order === 'rank',
-  requires: () => [],
   gathersForOthers: true,
   advice: (shape, { channels }) => idleCards('ring', shape, channels),
   onCluster: (cluster, { channels }, message) => sendRun(cluster, message) ?? ringsPart(cluster, message, channels),

@@ -34,7 +34,6 @@ the whole message, are not implemented.
       year: 2024,
     },
   ],
-  params: {},
   examples: ['swing', 'swing()'],
   requires: needsPowersOfTwo,
   build: ({ shape: { nRanks, grid } }) => {

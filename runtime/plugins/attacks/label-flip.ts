@@ -16,7 +16,6 @@ these wrong labels, which are hard to distinguish from honest ones.
       year: 2012,
     },
   ],
-  params: {},
   examples: ['labelFlip'],
   changes: 'labels',
   onDevice: 'build',

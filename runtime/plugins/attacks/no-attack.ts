@@ -8,8 +8,6 @@ export const noAttack = defineAttack({
 without an attack.
 
 **Validated** a run with it equals a run without an \`attack\`.`,
-  cites: [],
-  params: {},
   examples: ['noAttack'],
   changes: 'nothing',
   onDevice: 'build',

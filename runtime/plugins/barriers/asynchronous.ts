@@ -40,7 +40,6 @@ times as effective and increases the error at the solution, while a moderate del
       year: 2012,
     },
   ],
-  params: {},
   knownAs: ['ASP'],
   calledElsewhere: ['hogwild', 'downpour'],
   examples: ['asynchronous'],

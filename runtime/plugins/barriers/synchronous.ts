@@ -8,8 +8,6 @@ export const synchronous = defineBarrier({
 same parameters.
 
 **Validated** a run with it equals a run without a \`barrier\`.`,
-  cites: [],
-  params: {},
   knownAs: ['BSP'],
   examples: ['synchronous'],
   rule: (_values, nWorkers) => ({ waitsFor: 'first', count: nWorkers }),

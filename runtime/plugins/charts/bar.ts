@@ -26,7 +26,6 @@ export const barChart = defineChart({
   summary: 'One bar per value of x and of `series`.',
   doc: `Bars have the order of the grid, with ascending numbers. If y depends on further axes, each of their values has its own bar. Repeats,
 references and measured points are drawn as in a \`line\` chart, with the band as an error bar.`,
-  cites: [],
   params: {
     x: {
       kind: 'figure',

@@ -8,7 +8,6 @@ export const heatmap = defineChart({
   summary: 'A coloured cell per pair of values of two axes.',
   doc: `Rows and columns are the values of the axes in the order of the grid. Pairs that are not on the grid, failed or diverged are empty. If
 the value depends on further axes, these are fixed at their first value, which the title names unless it is empty.`,
-  cites: [],
   params: {
     x: { kind: 'axis', doc: 'The horizontal axis.' },
     y: { kind: 'axis', doc: 'The vertical axis.' },

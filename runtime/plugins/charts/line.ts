@@ -38,7 +38,6 @@ line. A line over steps, epochs, time or bytes is the mean of the seeds at equal
 speedup, is computed from their means. If one of the runs failed or has no value, the point is omitted.
 
 **Reference lines** are expressions of axes, columns, metrics and \`step\`, computed at the points of the chart.`,
-  cites: [],
   params: {
     x: {
       kind: 'figure',

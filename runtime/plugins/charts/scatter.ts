@@ -36,7 +36,6 @@ grid is one point of the chart, at the means of its runs. If x is a result and t
 
 **Contours** With \`measure field\`, a run records the density or the loss of its problem in the plane, and \`over: contour\` draws it
 behind the points. Both axes then have the same scale.`,
-  cites: [],
   params: {
     x: {
       kind: 'figure',

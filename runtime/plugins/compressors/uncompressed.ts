@@ -8,8 +8,6 @@ export const uncompressed = defineCompressor({
 include a run without compression.
 
 **Validated** a run with it equals a run without a \`compressor\`.`,
-  cites: [],
-  params: {},
   calledElsewhere: ['none', 'null', 'off', 'identity', 'dense'],
   examples: ['uncompressed'],
   unbiased: () => true,

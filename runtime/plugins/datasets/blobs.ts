@@ -12,7 +12,6 @@ classes have the same number of samples. The distance of two centres is about \`
 class have standard deviation 1.
 
 **Validated** by the mean and standard deviation of each class; the same arguments give the same samples.`,
-  cites: [],
   params: {
     samples: { kind: 'count', min: 1, max: 1_000_000, doc: 'Number of training samples.', default: 200 },
     features: { kind: 'count', min: 1, max: 10_000, doc: 'Number of features of a sample.', default: 2 },

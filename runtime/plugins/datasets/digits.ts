@@ -31,7 +31,6 @@ hidden neurons above 0.85.`,
       year: 1998,
     },
   ],
-  params: {},
   examples: ['digits'],
   shape: () => ({ nSamples: 800, nFeatures: N_PIXELS, nClasses: DIGITS.length }),
   build: () => {

@@ -17,7 +17,6 @@ ratio, unless \`inputs\` scales the samples. The label is \`a . w + noise e\` wh
 that are independent and, without noise, standard normal.
 
 **Validated** by the variances of features and noise, and by the norms and orthogonality of samples; without noise the residual of least squares is zero.`,
-  cites: [],
   params: {
     samples: { kind: 'count', min: 1, max: 1_000_000, doc: 'Number of training samples.', default: 100 },
     features: { kind: 'count', min: 1, max: 10_000, doc: 'Number of features of a sample.', default: 5 },

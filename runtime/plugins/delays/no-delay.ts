@@ -8,8 +8,6 @@ export const noDelay = defineDelay({
 default of \`workers\`; name it in a sweep over delays to include a run without delay.
 
 **Validated** a run with it equals a run without a \`delay\`.`,
-  cites: [],
-  params: {},
   examples: ['noDelay'],
   mean: () => 0,
   bound: () => 0,

@@ -8,8 +8,6 @@ export const json = defineExporter({
 result per claim, \`failures\` an error message per failed run, \`warnings\` the columns that could not be computed, and \`charts\` the points of each chart. \`answer\` is the
 result in one sentence. \`answer.sentences\` and \`structuredNotes\` have sentences as data: a \`code\`, a \`role\` (\`answer\`, \`warning\` or \`description\`),
 the \`text\`, and values in \`data\`. With \`measure particles\`, \`particles\` has the \`axes\` and the final iterates (\`rows\`) of each run. A missing value is \`null\`.`,
-  cites: [],
-  params: {},
   examples: ['json'],
   isJoinable: true,
   extension: 'json',

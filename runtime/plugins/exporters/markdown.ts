@@ -16,8 +16,6 @@ export const markdown = defineExporter({
   summary: 'The rows and claims as Markdown, for notes and pull requests.',
   doc: `A heading, the answer, a table with one row per run, the scoreboard of a sweep with two axes, and a list of claims with their results. The rows are in base units, with six digits except for
 integers; the header of the table has the units. A missing value is an empty cell.`,
-  cites: [],
-  params: {},
   examples: ['markdown'],
   isJoinable: true,
   extension: 'md',

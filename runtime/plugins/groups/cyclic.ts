@@ -11,7 +11,6 @@ rotate by the same angle, so that a configuration of points in the plane rotates
 rounding errors.
 
 **Validated** against the group axioms: the composition of two rotations is in the group, lengths do not change, and inverse elements undo a rotation.`,
-  cites: [],
   params: {
     order: { kind: 'count', min: 1, max: 1000, doc: 'Order n of the cyclic group C_n.', suggestions: ['2', '4', '6'] },
   },

@@ -9,7 +9,6 @@ export const permutations = defineGroup({
 plane have eight coordinates. The work of a sampler grows by the number of elements: 24 times for four points, 5,040 times for seven.
 
 **Validated** against the group axioms; all orders are different.`,
-  cites: [],
   params: {
     points: {
       kind: 'count',

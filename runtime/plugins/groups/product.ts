@@ -15,7 +15,6 @@ If a and b have a common factor, the product of \`cyclic(a)\` and \`cyclic(b)\` 
 but take more work.
 
 **Validated** the group axioms for \`product(cyclic(4), permutations(4))\`.`,
-  cites: [],
   params: {
     first: {
       kind: 'kind',

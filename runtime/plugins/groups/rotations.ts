@@ -14,8 +14,6 @@ exact. In more than two dimensions, the coordinates rotate in pairs, as with \`c
 evenly spaced rotations.
 
 **Validated** the closed form against averages over 720 angles, within 1e-12.`,
-  cites: [],
-  params: {},
   examples: ['rotations'],
   symmetries: () => [{ group: 'SO2' }],
   requires: (_values, dimension) => checkEvenDimension('rotations', dimension),

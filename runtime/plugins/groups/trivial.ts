@@ -8,11 +8,8 @@ export const trivial = defineGroup({
 include the method without symmetry.
 
 **Validated** with this group, a sampler with an equivariant kernel makes exactly the same steps as one without symmetry.`,
-  cites: [],
-  params: {},
   examples: ['trivial'],
   symmetries: () => [],
-  requires: () => [],
   size: () => 1,
   action: (_values, dimension) => ({
     size: 1,

@@ -10,7 +10,6 @@ export const fixed = defineLaw({
 **Slowest of n**: the same time.
 
 **Validated** against a run with the plain time, which gives the same results.`,
-  cites: [],
   params: { time: { ...MEAN_PARAM, doc: 'The constant duration.' } },
   examples: ['fixed(10 ms)'],
   mean: ({ time }) => time,

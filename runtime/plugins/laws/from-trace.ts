@@ -13,7 +13,6 @@ if there are more workers than ranks, ranks are reused. Without such a column, e
 warning names rows that are skipped because they have no time or rank.
 
 **Validated** against the order of the rows for each rank.`,
-  cites: [],
   params: {
     file: {
       kind: 'file',

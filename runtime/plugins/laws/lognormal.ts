@@ -13,7 +13,6 @@ export const lognormal = defineLaw({
 **Slowest of n**, as a multiple of the mean: for 64 workers 1.02, 1.26 and 1.57 with a \`sigma\` of 0.01, 0.1 and 0.2.
 
 **Validated** by the mean, the standard deviation, and the expected maximum over 8, 64 and 1024 workers.`,
-  cites: [],
   params: {
     mean: MEAN_PARAM,
     sigma: {

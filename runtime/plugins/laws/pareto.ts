@@ -10,7 +10,6 @@ export const pareto = defineLaw({
 **Slowest of n** grows as \`n^(1 / tail)\`: for 64 workers and a tail of 3 it is 3.62 times the mean.
 
 **Validated** by the mean, and the expected maximum over 8 and 64 workers.`,
-  cites: [],
   params: {
     mean: MEAN_PARAM,
     tail: {

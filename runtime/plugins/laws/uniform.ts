@@ -10,7 +10,6 @@ export const uniform = defineLaw({
 **Slowest of n** \`from + (to - from) n / (n + 1)\`.
 
 **Validated** by the mean, and the expected maximum over 8, 64 and 1024 workers.`,
-  cites: [],
   params: {
     from: { ...MEAN_PARAM, doc: 'The shortest time.' },
     to: { ...MEAN_PARAM, doc: 'The longest time.' },

@@ -9,7 +9,6 @@ list of these for a network that you have profiled: parameters, forward and back
 pass.
 
 **Validated** against the formula for a step with given times.`,
-  cites: [],
   params: {
     parameters: { kind: 'count', doc: 'Number of parameters of the layer.', suggestions: ['1_000_000'] },
     forward: { kind: 'time', doc: 'Time of the forward pass in one step.', suggestions: ['1 ms'] },

@@ -15,7 +15,6 @@ Titles and empty rows above the header line, lines that begin with \`#\`, and em
 that is ignored, such as a row of totals.
 
 **Validated** the output of \`--format csv\` is read with the same values.`,
-  cites: [],
   params: {
     file: {
       kind: 'file',

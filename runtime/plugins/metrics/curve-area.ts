@@ -10,7 +10,6 @@ loss, the faster one has the smaller area. The result is exact if the metric is 
 **No value** if the metric is not traced, has no value at one of the samples, or the run has no steps.
 
 **Validated** on traces with a known integral.`,
-  cites: [],
   unit: '',
   params: { of: { kind: 'text', doc: 'The name of the traced metric, in quotes.', suggestions: ['"loss"'] } },
   examples: ['curveArea(of: "loss")'],

@@ -10,7 +10,6 @@ one, by the square root of their number if they are independent.
 **No value** if the metric is not traced, or has no value at one of these samples.
 
 **Validated** on traces with a known mean.`,
-  cites: [],
   unit: '',
   params: {
     of: { kind: 'text', doc: 'The name of the traced metric, in quotes.', suggestions: ['"loss"'] },

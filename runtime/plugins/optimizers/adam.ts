@@ -83,12 +83,10 @@ optimizer writtenAdam(
   if amsgrad { top = max(top, v) }
   x = x - rate / bias1 * m / (sqrt((if amsgrad then top else v) / bias2 + epsilonRoot) + epsilon)
 }`,
-  metrics: [],
   check: checkMoments,
   checkLength: ({ frozenFrom }, usage) => checkStepIsReached('frozenFrom', frozenFrom, usage),
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
-  requires: () => [],
   onDevice: 'text',
   build: (values) => {
     const { lr, weightDecay, schedule, amsgrad } = values;

@@ -79,13 +79,11 @@ optimizer writtenAdamw(
   if amsgrad { top = max(top, v) }
   x = x - rate / bias1 * m / (sqrt((if amsgrad then top else v) / bias2 + epsilonRoot) + epsilon)
 }`,
-  metrics: [],
   check: checkMoments,
   unused: ({ weightDecay }) => unusedIf(weightDecay === 0, ['decayScale'], '`weightDecay` is 0', 'raise `weightDecay`'),
   checkLength: ({ frozenFrom }, usage) => checkStepIsReached('frozenFrom', frozenFrom, usage),
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
-  requires: () => [],
   onDevice: 'text',
   build: (values) => {
     const { lr, weightDecay, decayScale, schedule, amsgrad } = values;

@@ -67,11 +67,9 @@ optimizer writtenLamb(
     x = x - lr * lrSchedule(step) * (if weightNorm > 0 and stepNorm > 0 then weightNorm / stepNorm else 1) * u
   }
 }`,
-  metrics: [],
   check: checkMoments,
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
-  requires: () => [],
   onDevice: 'text',
   build: (values) => {
     const { lr, beta1, beta2, weightDecay, schedule } = values;

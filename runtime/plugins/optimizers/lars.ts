@@ -84,12 +84,10 @@ optimizer writtenLars(
   }
   x = x - (if lrPlace == "inside" then 1 else rate) * buffer
 }`,
-  metrics: [],
   check: ({ momentum }) => checkMomentum(momentum),
   unused: unusedMomentum,
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
-  requires: () => [],
   onDevice: 'text',
   build: ({ lr, trust, momentum, weightDecay, lrPlace, schedule }) => {
     const rateAt = scheduled(lr, schedule);

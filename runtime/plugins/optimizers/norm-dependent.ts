@@ -55,7 +55,6 @@ optimizer neuronSteps(lr: positive) {
   ],
   facts: () => ({ effectiveStep: null, needs: ['neurons'], accepts: ['minimum'] }),
   bounds: () => ({}),
-  requires: () => [],
   build: ({ lr, schedule }) => ({
     start(setting) {
       const { count, nInputs, inner, outer, intercept } = setting.problem.neurons!;

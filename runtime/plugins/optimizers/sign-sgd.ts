@@ -29,10 +29,8 @@ feedback avoids this. With a fixed step size, the iterate oscillates around the 
 optimizer writtenSignSgd(lr: positive, lrSchedule: schedule = constantRate) {
   x = x - lr * lrSchedule(step) * sign(gradient)
 }`,
-  metrics: [],
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
-  requires: () => [],
   onDevice: 'text',
   build: ({ lr, schedule }) => {
     const rateAt = scheduled(lr, schedule);

@@ -18,7 +18,6 @@ gradient is ready and the previous all-reduce has ended. Each of the many small 
       year: 2017,
     },
   ],
-  params: {},
   examples: ['layer'],
   messages: (gradients) => gradients,
 });

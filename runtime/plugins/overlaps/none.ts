@@ -10,8 +10,6 @@ export const none = defineOverlap({
 **Step time** \`computing + T(S)\`, with T(S) the time of an all-reduce of all S bytes.
 
 **Validated** against this formula.`,
-  cites: [],
-  params: {},
   examples: ['none'],
   messages: (gradients) => {
     const size = gradients.reduce((sum, gradient) => sum + gradient.size, 0);

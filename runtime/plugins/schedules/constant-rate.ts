@@ -8,8 +8,6 @@ export const constantRate = defineSchedule({
 noise, the remaining squared distance to the optimum is then proportional to the step size.
 
 **Validated** a run with it equals a run without a \`schedule\`.`,
-  cites: [],
-  params: {},
   examples: ['constantRate'],
   build: () => () => 1,
 });

@@ -19,7 +19,6 @@ as with a single port on an ideal crossbar.
 
 **Validated**: tests count links, degree, diameter and bisection; the time of the ring all-reduce differs from \`FullyConnected\` of
 ASTRA-sim by at most 0.15 %.`,
-  cites: [],
   params: {
     nodes: {
       kind: 'count',
