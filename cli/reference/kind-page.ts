@@ -3,15 +3,21 @@ import {
   describeKnownNames,
   examplesOf,
   fence,
+  listMetrics,
   paramsNotWritten,
+  printCitation,
   printParamValue,
   signatureOf,
   typeName,
 } from '../../language/docs/describe.ts';
 import { paramsBySubject } from '../../language/docs/params-by-subject.ts';
-import type { AnyDescriptor, Param } from '../../runtime/api/descriptor.ts';
+import { withArticle } from '../../runtime/api/categories.ts';
+import type { AnyDescriptor, Category, Param } from '../../runtime/api/descriptor.ts';
+import type { OtherNames } from '../../runtime/api/other-names.ts';
 import { describeRange } from '../../runtime/base/expr/check-param.ts';
+import { markdownTable } from '../../runtime/base/text/markdown-text.ts';
 import { describeExperiment, experimentOfKind } from './experiments/experiment-of-kind.ts';
+import { linkToCategory } from './index-sections.ts';
 
 /** The paragraph of a descriptor's text that says what the kind was checked against, with the lists that follow it. */
 const VALIDATED = /^\*\*Validated\*\*:?\s+((?:(?!\n\n(?!- ))[\s\S])*)\n*/m;
@@ -19,16 +25,18 @@ const VALIDATED = /^\*\*Validated\*\*:?\s+((?:(?!\n\n(?!- ))[\s\S])*)\n*/m;
 /** Without the title. `answer` is the answer of the kind's experiment. */
 export function kindPage(kind: AnyDescriptor, answer: string | undefined): string {
   const validation = VALIDATED.exec(kind.doc)?.[1];
-  const sources = kind.cites.map(({ authors, title, venue, year }) => `- ${authors}: ${title}. ${venue}, ${year}.`);
-  const metrics = (kind.metrics ?? []).map(({ name, unit, doc }) => `- \`${name}\`${unit ? ` [${unit}]` : ''}: ${doc}`);
+  const sources = kind.cites.map((citation) => `- ${printCitation(citation)}`);
   return paragraphs(
-    `${kind.summary} ${describeKnownNames(kind)}`.trimEnd(),
+    withKnownNames(kind.summary, kind),
     section('Example', exampleOf(kind, answer)),
     section('Parameters', parametersOf(kind)),
-    section('How it works', kind.doc.replace(VALIDATED, '').trim()),
-    section('Metrics', metrics.join('\n')),
+    section('How it works', forPage(kind.doc.replace(VALIDATED, '').trim())),
+    section('Metrics', listMetrics(kind)),
     section('Write your own version', ownVersionOf(kind)),
-    section('Validation and sources', paragraphs(validation ? asSentence(validation) : '', sources.join('\n'))),
+    section(
+      'Validation and sources',
+      paragraphs(validation ? forPage(asSentence(validation)) : '', sources.join('\n')),
+    ),
   );
 }
 
@@ -36,8 +44,24 @@ const paragraphs = (...parts: readonly string[]): string => parts.filter((part) 
 
 const section = (title: string, text: string): string => (text === '' ? '' : `## ${title}\n\n${text}`);
 
-const asSentence = (validation: string): string =>
-  `Validated${/^(against|by|if|on|through|with) /.test(validation) ? '' : ':'} ${validation.trim()}`;
+/** The text after the label either continues it, as in "against a formula", or is a sentence of its own. */
+function asSentence(validation: string): string {
+  const text = validation.trim();
+  return /^[A-Z]/.test(text) ? text : `Validated${/^(against|by|through) /.test(text) ? '' : ':'} ${text}`;
+}
+
+/** Puts a colon after a bold label that does not begin a sentence, and links the pages of the manual that are named by their path. */
+const forPage = (doc: string): string =>
+  doc
+    .replace(/^\*\*Cost\*\* (?!is )/gm, '**Cost:** ')
+    .replace(/^\*\*([^*]*\w)\*\* (?=[A-Z])/gm, '**$1:** ')
+    .replace(/(?<!\[)`docs\/([\w/-]+\.md)`/g, '[docs/$1](../../$1)');
+
+/** Adds the other names of a kind or parameter, unless the text already has them. */
+function withKnownNames(text: string, { knownAs = [] }: OtherNames): string {
+  const unmentioned = knownAs.filter((name) => !text.toLowerCase().includes(name.toLowerCase()));
+  return `${text} ${describeKnownNames({ knownAs: unmentioned })}`.trimEnd();
+}
 
 function exampleOf(kind: AnyDescriptor, answer: string | undefined): string {
   const experiment = experimentOfKind(kind);
@@ -52,8 +76,8 @@ function exampleOf(kind: AnyDescriptor, answer: string | undefined): string {
 function parametersOf(kind: AnyDescriptor): string {
   const groups = paramsBySubject(kind).filter(({ params }) => params.length > 0);
   const tables = groups.map(({ subject, params }) => {
-    const rows = params.map(([name, param]) => `| ${[`\`${name}\``, ...cellsOf(param)].map(asCell).join(' | ')} |`);
-    const table = ['| name | values | default | meaning |', '| --- | --- | --- | --- |', ...rows].join('\n');
+    const rows = params.map(([name, param]) => [`\`${name}\``, ...cellsOf(param)].map(asCell));
+    const table = markdownTable(['name', 'values', 'default', 'meaning'], rows);
     return subject ? `### ${subject[0].toUpperCase()}${subject.slice(1)}\n\n${table}` : table;
   });
   const choices = Object.entries(kind.params).flatMap(([name, { choices = {} }]) => {
@@ -67,18 +91,28 @@ function parametersOf(kind: AnyDescriptor): string {
 
 function cellsOf(param: Param): readonly string[] {
   const fallback = param.default === undefined ? 'required' : `\`${printParamValue(param, param.default)}\``;
-  const meaning = `${param.doc} ${describeKnownNames(param)}`.trimEnd();
-  return [valuesOf(param), param.optional ? 'optional' : fallback, meaning];
+  return [valuesOf(param), param.optional ? 'optional' : fallback, withKnownNames(param.doc, param)];
 }
 
 function valuesOf(param: Param): string {
-  const words = param.kind === 'boolean' ? ['true', 'false'] : Object.keys(param.choices ?? {});
-  const range = describeRange(param);
-  const isPlainNumber = range !== '' && !param.or && ['positive', 'real', 'fraction', 'count'].includes(param.kind);
-  const type = words.map((word) => `\`${word}\``).join(', ') || (isPlainNumber ? '' : typeName(param));
-  const values = [type, range].filter((part) => part !== '').join(', ');
-  return `${param.list ? 'a list: ' : ''}${values}${param.per ? `; or a list, one per item of \`${param.per}\`` : ''}`;
+  const other = param.or ? `, or ${kindOf(param.or)}` : '';
+  const perItem = param.per ? `; or a list, one per item of \`${param.per}\`` : '';
+  return `${param.list ? 'a list: ' : ''}${typeAndRangeOf(param)}${other}${perItem}`;
 }
+
+function typeAndRangeOf(param: Param): string {
+  if (param.kind === 'kind' && param.of) return kindOf(param.of);
+  const words = param.kind === 'boolean' ? ['true', 'false'] : Object.keys(param.choices ?? {});
+  if (words.length > 0) return words.map((word) => `\`${word}\``).join(', ');
+  const range = describeRange(param).replace(/^integer, /, 'an integer ');
+  const isPlainNumber = ['positive', 'real', 'fraction', 'count'].includes(param.kind);
+  if (isPlainNumber) return range || 'any number';
+  return [typeName({ ...param, or: undefined }), range].filter((part) => part !== '').join(', ');
+}
+
+/** Such as `a [schedule](...)`. */
+const kindOf = (category: Category): string =>
+  withArticle(category).replace(/(?<= ).*/, (noun) => linkToCategory(noun, category));
 
 const asCell = (text: string): string => text.replaceAll('|', '\\|').replace(/\s*\n\s*/g, ' ');
 
@@ -88,7 +122,7 @@ function ownVersionOf({ name, written, params, writtenDifferences = [] }: AnyDes
   const without = missing.length > 0 ? `, without ${missing.join(', ')}` : '';
   const differences = writtenDifferences.map(({ doc }) => `- ${doc}`).join('\n');
   return paragraphs(
-    `This is \`${name}\` written in Syncline${without}. Copy it into your file to change it.`,
+    `This [body](../concepts.md#bodies) does the same as \`${name}\`${without}. Copy it into your file to change it.`,
     fence(written),
     differences === '' ? '' : `It differs from the built-in version:\n\n${differences}`,
   );

@@ -1,9 +1,9 @@
 /** Creates the pages of `docs/reference/`. `npm run docs` writes them; a test fails if the committed ones differ. */
 
-import { type Entry, type EntryCategory, entriesOf } from '../../language/docs/reference-entries.ts';
+import { type Entry, entriesOf } from '../../language/docs/reference-entries.ts';
 import { headingOf, referencePathOf, SHARED_PAGES, sharedPageOf } from '../../language/docs/reference-paths.ts';
-import { CATEGORIES, type CategoryInfo } from '../../runtime/api/categories.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
+import { headingOfCategory, linkToCategory, titleOfCategory } from './index-sections.ts';
 import { kindPage } from './kind-page.ts';
 
 const NOTE = '<!-- Written by `npm run docs`; the source texts are in the descriptors and in language/docs. -->';
@@ -19,7 +19,9 @@ export function referencePages(catalog: Catalog, answers: ReadonlyMap<string, st
     const file = referencePathOf(entry);
     const kind = catalog.kinds.find(({ category, name }) => category === entry.category && name === entry.name);
     const text = kind ? kindPage(kind, answers.get(file)) : entry.markdown;
-    pages.set(file, `${NOTE}\n\n# ${entry.name}\n\n${text}\n\n[Reference](../README.md)\n`);
+    const title = titleOfCategory(entry.category);
+    const others = linkToCategory(`All ${title[0].toLowerCase()}${title.slice(1)}`, entry.category);
+    pages.set(file, `${NOTE}\n\n# ${entry.name}\n\n${text}\n\n${others}\n`);
   }
   for (const { file, title, categories } of SHARED_PAGES) {
     const shared = entries.filter((entry) => !hasOwnPage(entry) && categories.includes(entry.category));
@@ -35,22 +37,11 @@ function indexPage(entries: readonly Entry[]): string {
   const categories = [...new Set(entries.map(({ category }) => category))];
   const sections = categories.map((category) => {
     const rows = entries.filter((entry) => entry.category === category).map(indexRow);
-    return `## ${categoryHeading(category)}\n\n| name | summary |\n| --- | --- |\n${rows.join('')}`;
+    return `## ${headingOfCategory(category)}\n\n| name | summary |\n| --- | --- |\n${rows.join('')}`;
   });
   const intro =
-    'Every page is generated from the descriptor of the kind, like the hover of the editor and `syncline describe NAME`.';
+    'This index lists everything that is built in. `syncline describe NAME` prints an entry in a terminal, and the editor shows its summary on hover.';
   return `${NOTE}\n\n# Reference\n\n${intro}\n\n${sections.join('\n')}`;
-}
-
-const HEADINGS: Partial<Record<EntryCategory, Partial<CategoryInfo>>> = {
-  ...CATEGORIES,
-  fold: { title: 'Aggregate functions' },
-};
-
-/** The standard term, followed by the name in the language if that differs. */
-function categoryHeading(category: EntryCategory): string {
-  const { title, plural = `${category}s` } = HEADINGS[category] ?? {};
-  return title ? `${title} (\`${category}\`)` : plural[0].toUpperCase() + plural.slice(1);
 }
 
 /** Escapes `|`, which would end the cell. */

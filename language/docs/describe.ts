@@ -144,9 +144,14 @@ export function typeName({ kind, of, or }: Param): string {
   return or ? `${kind}, or ${withArticle(or)}` : kind;
 }
 
-export function describeCitation({ authors, title, venue, year }: Citation): string {
-  return `*${authors}: ${title}. ${venue}, ${year}.*`;
-}
+export const printCitation = ({ authors, title, venue, year }: Citation): string =>
+  `${authors}: ${title}. ${venue}, ${year}.`;
+
+export const describeCitation = (citation: Citation): string => `*${printCitation(citation)}*`;
+
+/** The kind's own metrics as a Markdown list; empty if it has none. */
+export const listMetrics = ({ metrics = [] }: AnyDescriptor): string =>
+  metrics.map(({ name, unit, doc }) => `- \`${name}\`${unit ? ` [${unit}]` : ''}: ${doc}`).join('\n');
 
 export function describeMetric(metric: MetricInfo): string {
   const { name, unit, needs = [] } = metric;

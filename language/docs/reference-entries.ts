@@ -94,7 +94,6 @@ const metricEntries = ({ of, where, metrics }: MetricGroup): Entry[] =>
 
 /** Adds the metrics to the page of a problem or an optimizer. */
 function withMetrics(kind: AnyDescriptor): string {
-  const metrics = (kind.metrics ?? []).map(({ name, unit, doc }) => `- \`${name}\`${unit ? ` [${unit}]` : ''}: ${doc}`);
-  const list = metrics.length > 0 ? `\n\n**Metrics**\n\n${metrics.join('\n')}` : '';
-  return docs.describeKind(kind) + list;
+  const metrics = docs.listMetrics(kind);
+  return docs.describeKind(kind) + (metrics === '' ? '' : `\n\n**Metrics**\n\n${metrics}`);
 }

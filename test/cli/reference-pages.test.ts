@@ -10,6 +10,7 @@ import { withWords } from '../../cli/reference/words-page.ts';
 import { guidePage } from '../../language/docs/guide.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { answersOfKinds } from '../../scripts/docs/kind-answers.ts';
+import { slugOf } from '../../scripts/site/slug.mjs';
 import { itLong } from '../size.ts';
 
 const FOLDER = 'docs/reference';
@@ -81,9 +82,11 @@ describe('docs/reference', () => {
       for (const [, target] of text.matchAll(/\]\(([^)\s]+)\)/g)) {
         if (/^[a-z]+:/.test(target)) continue;
         const [file, heading] = target.split('#');
-        const page = pages.get(path.posix.join(path.posix.dirname(name), file));
+        const linked = path.posix.join(path.posix.dirname(name), file);
+        const written = path.join(FOLDER, linked);
+        const page = pages.get(linked) ?? (existsSync(written) ? readFileSync(written, 'utf8') : undefined);
         assert.ok(page !== undefined, `${name} links to ${target}`);
-        const headings = [...page.matchAll(/^## (.*)$/gm)].map(([, words]) => words.toLowerCase().replaceAll(' ', '-'));
+        const headings = [...page.matchAll(/^## (.*)$/gm)].map(([, words]) => slugOf(words));
         assert.ok(heading === undefined || headings.includes(heading), `${name} links to ${target}`);
       }
     }
