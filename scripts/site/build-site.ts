@@ -84,8 +84,11 @@ async function prepared(page: string): Promise<string> {
   // The site draws its own charts.
   const source = withoutChartLinks(read(page));
   const pieces = piecesOf(source);
-  for (const { piece, text } of examplesOf(source))
+  for (const { piece, text } of examplesOf(source)) {
     pieces[piece] += await resultOf({ text, withOneChart: isStart, hash: await hashOfText(text) }, site);
+    // A quotation directly below an experiment is the beginning of its answer, which the result already shows.
+    pieces[piece + 1] &&= pieces[piece + 1].replace(/^(\s*)> .*/, '$1');
+  }
   const whole = page === 'docs/evidence/gallery.md' ? withGallery(pieces.join(''), site) : pieces.join('');
   const hasFormulas = /^docs\/(reference\/(\w+\/|metrics|functions|statements)|evidence\/)/.test(page);
   const cleaned = mapProse(whole, (prose) =>

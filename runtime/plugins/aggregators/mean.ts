@@ -8,11 +8,11 @@ import { meanOfColumns } from '../../training/index.ts';
 export const mean = defineAggregator({
   name: 'mean',
   summary: 'The mean of the gradients. Tolerates no corrupted worker.',
-  doc: `\`(g1 + .. + gn) / n\`: this is the gradient of a batch that is n times as large.
+  doc: `The result for n workers is \`(g1 + .. + gn) / n\`. This is the gradient of a batch that is n times as large.
 
 **Breakdown point** 0: one worker that sends \`n c\` moves the mean by c, for any c.
 
-**Cost** n d operations. As an all-reduce, on p links in a ring, \`2 (n - 1) (L + S / (n B))\`.
+**Cost** n d operations for gradients with d coordinates. As a ring all-reduce of S bytes, over links with latency L and bandwidth B, it takes \`2 (n - 1) (L + S / (n B))\`.
 
 **Validated** against the definition; with one worker it is the gradient itself.`,
   cites: [

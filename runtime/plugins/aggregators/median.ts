@@ -15,7 +15,7 @@ result can be far from every single gradient. It is not the geometric median.
 
 **Breakdown point** 1/2: if less than half of the workers are corrupted, each coordinate is between honest ones.
 
-**Weights** of \`average(v, weight: w)\`: the value with at most half of the weight on either side.
+**Weights** With \`average(v, weight: w)\`, the result is the value that has at most half of the total weight on either side.
 The breakdown point is then a fraction of the total weight.
 
 **Cost** d sorts of n numbers: \`d (n log2(n) + 2)\` operations.

@@ -18,11 +18,11 @@ rank sends n - 1 messages at once.
 B))\`, because the messages of a rank share its cable. On rings, tori and meshes, messages share links, and messages to distant ranks use
 several.
 
-**Order** Each rank r first sends to r + 1, then to r + 2, ... So two ranks never send to the same rank at the same time.
+**Order** Each rank r first sends to r + 1, then to r + 2, and so on. Two ranks therefore never send to the same rank at the same time.
 
 **Large clusters** On large predefined machines, only one node is simulated, which gives the same time by symmetry.
 
-**Validated**: the time equals the formulas on fully connected and switched networks; ASTRA-sim 2.0 with contention gives the same on
+**Validated**: The time equals the formulas on fully connected and switched networks; ASTRA-sim 2.0 with contention gives the same on
 fully connected ones within 0.2 % (8 and 64 ranks, 1 MiB to 1 GiB). The switch of ASTRA-sim without contention is not comparable,
 because there a rank sends all messages over one cable at the same time.`,
   cites: [

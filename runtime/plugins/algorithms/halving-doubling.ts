@@ -18,8 +18,8 @@ import { roundsOf } from './shared/cluster-runs.ts';
 export const halvingDoubling = defineAlgorithm({
   name: 'halvingDoubling',
   summary: 'Pairs exchange halves, then quarters, ...: few steps, but long paths on sparse networks.',
-  doc: `With n = 2^p ranks: in reduce-scatter step s (0 .. p-1) each rank r exchanges half of its current part with rank \`r xor 2^s\`, at
-distance 2^s. The all-gather has the same steps in reverse.
+  doc: `The number of ranks must be a power of two, n = 2^p. The reduce-scatter takes p steps. In step s, counted from 0, each rank r exchanges half of its current part
+of the message with rank \`r xor 2^s\`, at a distance of 2^s. So the messages halve while the distances double. The all-gather takes the same steps in reverse.
 
 **Cost** \`2 log2(n) L + 2 (n - 1) S / (n B)\` with message size S, latency L and bandwidth B, if each pair has its own link. On rings,
 tori and meshes, messages to distant ranks share links and have several latencies.
@@ -28,12 +28,12 @@ tori and meshes, messages to distant ranks share links and have several latencie
 close. The part of a rank is always a contiguous range of chunks, which each step divides in the middle; at the end, rank r has the
 chunk whose number is r with reversed bits.
 
-**Other rank counts** need \`fold: true\`: with n = 2^p + m, the ranks 1, 3, .. 2m - 1 first send their whole message to the previous rank, and
-receive the result at the end. These are two more steps with S bytes each.
+**Other rank counts** need \`fold: true\`. If there are m ranks more than a power of two, the ranks 1, 3, ..., 2m - 1 first send their whole message to the previous
+rank, and receive the result at the end. This adds two steps with S bytes each.
 
 **Large clusters** On large predefined machines with a power-of-two number of GPUs, only one node is simulated, which gives the same time by symmetry.
 
-**Validated**: the time equals the formula on fully connected networks, folded and not; ASTRA-sim 2.0 gives the same there within 0.02 %
+**Validated**: The time equals the formula on fully connected networks, folded and not; ASTRA-sim 2.0 gives the same there within 0.02 %
 (8 and 64 ranks, 1 MiB to 1 GiB).`,
   cites: [
     {

@@ -17,26 +17,31 @@ import { nodeExchange } from './shared/exchange.ts';
 export const hierarchical = defineOrderingAlgorithm({
   name: 'hierarchical',
   summary: 'Rings within nodes, then between nodes on the reduced shards; on grids, one dimension after the other.',
-  doc: `First, a ring in each node of g ranks reduce-scatters the message of S bytes, so that every rank has 1/g of the sum. Then g rings
-between the nodes all-reduce these parts at the same time, each between the ranks at equal positions in all n / g nodes. Finally, each
-node gathers the results. So each rank only sends parts of \`S / g\` to other nodes. On a grid, the dimensions have the role of the
-levels, the fastest one first: rows, then columns, and so on.
+  doc: `The all-reduce has three phases, so that little data crosses the slow links between nodes. With g ranks per node and a message of S bytes:
+1. A ring in each node reduce-scatters the message, so that every rank has 1/g of the node's sum.
+2. g rings between the nodes all-reduce these parts at the same time. Each ring connects the ranks at the same position in all nodes.
+3. Each node gathers the results.
+
+Each rank thus exchanges only a part of \`S / g\` bytes with other nodes. On a grid, the dimensions take the place of these levels, beginning with the fastest: first
+rows, then columns, and so on.
 
 **Cost** with latencies L1, L2 and bandwidths B1, B2 of paths inside and between nodes, and h = n / g: \`2 (g - 1) (L1 + S / (g B1)) + 2
 (h - 1) (L2 + S / (n B2))\`. On a torus of sides k1, k2, ..: \`2 (sum of (k - 1)) L + 2 (n - 1) S / (n B)\`, as few bytes as a ring, with
 far fewer latencies. Only one direction of one dimension is used at a time; \`bucket\` uses all. On a mesh, the message from the last
 rank of a row to the first one crosses the whole row, with several latencies.
 
-**Unequal nodes** If a \`placed\` job or a round lacks some ranks, there is one shard for each rail that all nodes have. If fewer than half of the rails
-remain, shards share NICs instead. If it is faster, equal nodes keep one shard per rank, and connected rails carry one per NIC of the smallest node.
-A reduce-scatter or an all-gather needs equal parts, and uses one ring through all ranks per NIC.
+**Unequal nodes** A \`placed\` job or a round of training can have fewer ranks on some nodes. The message then has one part for each *rail* that all nodes have; a rail
+connects the GPUs with the same index. If fewer than half of the rails remain, several parts share a NIC instead.
+
+Two other divisions are used if they are faster. Equal nodes can keep one part per rank, and connected rails can carry one part per NIC of the smallest node.
+A reduce-scatter or an all-gather needs equal parts, so it uses one ring through all ranks for each NIC.
 
 **Large clusters** On more than 512 GPUs of a predefined machine or \`superpod\`, the time comes from this formula; for an all-to-all, it comes from the
 messages of one node.
 
 **Needs** a grid, a network with nodes, or a \`group\` that divides the number of ranks.
 
-**Validated**: the time equals the formula on tori and on fully connected and single-switch networks with \`group\`; ASTRA-sim 2.0 gives
+**Validated**: The time equals the formula on tori and on fully connected and single-switch networks with \`group\`; ASTRA-sim 2.0 gives
 the same on its RingxRing of 2 x 4, 4 x 4 and 8 x 8 within 0.15 % (1 MiB to 1 GiB).`,
   cites: [
     {

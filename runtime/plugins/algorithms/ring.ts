@@ -21,33 +21,41 @@ import { sendRun } from './shared/cluster-runs.ts';
 export const ring = defineOrderingAlgorithm({
   name: 'ring',
   summary: 'One ring through all ranks; in every step, each rank sends one chunk to the next.',
-  doc: `The message of S bytes is split into n chunks. In the first n - 1 steps (reduce-scatter) each rank adds the received chunk to its own and
-sends the sum to the next rank; in the last n - 1 steps (all-gather), the ranks forward the results.
+  doc: `The n ranks form a ring, and the message of S bytes is split into n chunks. In each of the first n - 1 steps (reduce-scatter), every rank adds the chunk that it
+received to its own, and sends the sum to the next rank. In the last n - 1 steps (all-gather), the ranks pass the finished sums around the ring.
 
 **Cost** \`2 (n - 1) (L + S / (n B))\` with latency L and bandwidth B of a link: no algorithm sends fewer bytes per rank, but the number
 of latencies grows with n. The formula requires that neighbours on the ring have a link; otherwise, transfers share links.
 
-On a grid, the order of the ranks is a Hamiltonian cycle, in which consecutive ranks are neighbours. Every torus has one, and every mesh with an even
-side. On all other networks, the ring goes from node to node, which is the order of the rank numbers on the built-in topologies. Most neighbours are
-then on the same switch, and on a fat-tree or BiGraph, two messages of a step never share a link. The ring of the MultiTree authors uses another
-switch in each step instead, so every step has the longest path.
+**Order of the ranks** On a grid, the ring follows a Hamiltonian cycle, so consecutive ranks are neighbours. Every torus has such a cycle, and so does every mesh with
+an even side.
 
-**Irregular graphs** If that order shares links or takes a slow cable, a single ring also tries a walk around the widest spanning tree, which uses no link
-twice. The faster one runs. Grids, full meshes, networks with nodes, placed jobs, \`order: rank\` and \`run\` in a body keep their order.
+On all other networks, the ring goes from node to node. On the built-in topologies, this is the order of the rank numbers. Most consecutive ranks are then on the same
+switch, and on a fat-tree or BiGraph, two messages of a step never share a link. The ring of the MultiTree authors instead changes the switch in each step, so every
+step has the longest path.
+
+**Irregular graphs** If messages of that ring share links or take a slow cable, a single ring also tries a second order. It walks around the spanning tree with the
+highest bandwidth, and so uses no link twice. The faster order runs. The second order is not tried on grids, full meshes, networks with nodes or placed jobs, nor
+with \`order: rank\` or \`run\` in a body.
 
 The ring only sends in one direction. It uses a quarter of the links of a 2D torus, and one NIC per node of GPUs.
 
-**Channels** NCCL runs one ring per NIC. With \`channels: 8\`, there are eight rings, each with 1/8 of the message; between nodes
-whose GPUs have one NIC each, ring k uses rail k. With c NICs of bandwidth B, and NVLink that is faster than all NICs
-together, large messages take \`2 (n - 1) S / (n c B)\`. On grids, the rings alternate in direction. If all pairs of ranks have a link,
-n - 1 rings share none (n - 2 on 4 and 6 ranks), and reach the bound \`2 S / (n B)\`. Channels skip a ring with a slow cable if sharing another one is faster.
-On a network with several planes, the rings take them in turn. On other direct cables between up to 32 ranks, such as the NVLinks of an imported server,
-the search of \`nccl\` finds a ring for each channel. These rings run where they are faster, except with \`order: rank\`.
+**Channels** NCCL runs one ring per NIC. With \`channels: 8\`, there are eight rings, each with 1/8 of the message. The network determines where they run:
+
+- **Nodes with one NIC per GPU:** ring k uses the k-th NIC of each node. With c NICs of bandwidth B, large messages take \`2 (n - 1) S / (n c B)\`, provided that NVLink
+  is faster than all NICs together.
+- **Grids:** the rings alternate in direction.
+- **A link between all pairs of ranks:** n - 1 rings share no link (n - 2 rings on 4 and 6 ranks), and reach the bound \`2 S / (n B)\`.
+- **Several planes:** the rings take the planes in turn.
+- **Other direct cables between up to 32 ranks,** such as the NVLinks of an imported server: the search of \`nccl\` finds a ring for each channel. These rings run if
+  they are faster, except with \`order: rank\`.
+
+If a ring has a slow cable, its channel shares another ring instead, provided that this is faster.
 
 **Large clusters** On large predefined machines, only two nodes are simulated, which gives the same time by symmetry. With channels, it is an estimate
 on an odd number of nodes, and where the rings have more than 33 million messages.
 
-**Validated**: the time equals the formula on rings, tori, meshes with an even side and fully connected networks; ASTRA-sim 2.0 gives
+**Validated**: The time equals the formula on rings, tori, meshes with an even side and fully connected networks; ASTRA-sim 2.0 gives
 the same within 0.11 % (8 and 64 ranks, 1 MiB to 1 GiB). On k x k grids with even k, the order of the ranks is the same as in the MultiTree authors' simulator.`,
   cites: [
     {

@@ -24,8 +24,9 @@ import {
 export const barChart = defineChart({
   name: 'bar',
   summary: 'One bar per value of x and of `series`.',
-  doc: `Bars have the order of the grid, with ascending numbers. If y depends on further axes, each of their values has its own bar. Repeats,
-references and measured points are drawn as in a \`line\` chart, with the band as an error bar.`,
+  doc: `The bars stand in the order of the axis values, and numbers are sorted in ascending order. If y depends on further axes, each of their values gets its own bar.
+
+Several seeds, references and measured points are drawn as in a \`line\` chart, except that an error bar replaces the band.`,
   params: {
     x: {
       kind: 'figure',

@@ -31,8 +31,10 @@ import {
 export const lineChart = defineChart({
   name: 'line',
   summary: 'One line per value of `series`, with a mark per point.',
-  doc: `Each value of x has one point per line. If y depends on axes that are neither in x nor in \`series\`, each of their values has its own
-line. A line over steps, epochs, time or bytes is the mean of the seeds at equal values of x; see \`docs/reference/statistics.md\`. \`y: loss[lr: tuned]\` is the curve of one point, which the final values select.
+  doc: `A line has one mark for each value of x. If y depends on further axes, which are neither in x nor in \`series\`, each of their values gets its own line.
+
+A line over steps, epochs, time or bytes is the mean of the seeds at equal values of x; see \`docs/reference/statistics.md\`. To draw the curve of only one point,
+select it, as in \`y: loss[lr: tuned]\`. The selection uses the final values of the runs.
 
 **Repeats** y is computed for each seed and then averaged, and the band is its spread. An expression of several points, such as a
 speedup, is computed from their means. If one of the runs failed or has no value, the point is omitted.

@@ -12,8 +12,8 @@ const PER_SPECIES = 50;
 export const iris = defineDataset({
   name: 'iris',
   summary: "Fisher's iris flowers: 150 flowers of three species, with four lengths in centimetres.",
-  doc: `Length and width of sepal and petal, standardized to mean 0 and deviation 1 over all flowers where \`standardized\`. One species is
-separate, the other two overlap. 120 flowers are training samples, 30 are test samples. The species alternate, so
+  doc: `The features are the length and width of the sepal and the petal. With \`standardized\`, each has mean 0 and standard deviation 1 over all flowers. One species is
+easy to separate, and the other two overlap. 120 flowers are training samples, 30 are test samples. The species alternate, so
 \`split: dealt\` can give a worker a single species, for example with three workers.
 
 **Validated** means and counts of the published table.`,

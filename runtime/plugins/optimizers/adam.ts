@@ -21,21 +21,27 @@ const KINGMA_BA = {
 
 export const adam = defineOptimizer({
   name: 'adam',
-  summary: 'Scales each coordinate by moving averages of the gradient and of its square (first and second moments).',
-  doc: `With \`g = gradient + weightDecay x\`, coordinate by coordinate:
-\`m = beta1 m + (1 - beta1) g\`, \`v = beta2 v + (1 - beta2) g^2\`,
-\`x = x - lr mh / (sqrt(vh) + epsilon)\` with \`mh = m / (1 - beta1^k)\`, \`vh = v / (1 - beta2^k)\` in step k, counted from 1.
+  summary:
+    'Adam scales each coordinate by moving averages of the gradient and of its square (first and second moments).',
+  doc: `In step k, counted from 1, Adam updates each coordinate of the weights x:
+\`\`\`text
+g  = gradient + weightDecay x
+m  = beta1 m + (1 - beta1) g
+v  = beta2 v + (1 - beta2) g^2
+mh = m / (1 - beta1^k)
+vh = v / (1 - beta2^k)
+x  = x - lr mh / (sqrt(vh + epsilonRoot) + epsilon)
+\`\`\`
 
-**Conventions** epsilon is added outside the square root, \`epsilonRoot\` inside, and both moments have the bias correction of the paper. The
-weight decay is coupled: it is part of both moments, so it has little effect if gradients are large. \`adamw\` has decoupled decay.
+A step is at most about \`lr\` long in each coordinate, however large the gradient is. So \`lr\` has no stability limit as it has with \`sgd\`. With a fixed learning
+rate, the weights oscillate around the optimum at a distance of about \`lr\`.
 
-**AMSGrad** \`amsgrad: true\` divides by the square root of the largest v so far, with the bias correction of the current step, as PyTorch does.
-\`optax.amsgrad\` compares the corrected values instead.
+The weight decay is part of both moments, so it has little effect if gradients are large. For decoupled decay, use \`adamw\`.
 
-A step is at most about \`lr\` long in each coordinate, for gradients of any size. So there is no stability limit for \`lr\` as with \`sgd\`,
-and with a fixed step size, the iterates oscillate around the optimum at a distance of about \`lr\`.
+With \`amsgrad: true\`, the step divides by the largest v so far. That value gets the bias correction of the current step, as in PyTorch. \`optax.amsgrad\` compares
+the corrected values instead.
 
-**Validated** equal to \`Adam\` of PyTorch and \`optax.adam\` within 1e-9, with and without decay, AMSGrad and \`epsilonRoot\`.`,
+**Validated** The results equal \`Adam\` of PyTorch and \`optax.adam\` within 1e-9, with and without decay, AMSGrad and \`epsilonRoot\`.`,
   cites: [
     KINGMA_BA,
     {

@@ -15,13 +15,12 @@ import {
 export const adamw = defineOptimizer({
   name: 'adamw',
   summary: 'Adam with decoupled weight decay, which does not depend on the gradients.',
-  doc: `First \`x = (1 - lr weightDecay) x\`, then the step of \`adam\` without weight decay.
+  doc: `Each step first shrinks the weights x to \`(1 - lr weightDecay) x\`. It then takes the step of \`adam\`, without weight decay.
 
-**Conventions** With \`decayScale: lr\` the decay is multiplied by the step size, as in PyTorch and most libraries. With \`decayScale:
-schedule\` it is only multiplied by the factor of the schedule, as in the paper: \`x = (1 - factor weightDecay) x\`; the same value of
-\`weightDecay\` is then stronger by a factor of 1 / lr.
+By default, the decay is thus multiplied by the learning rate, as in PyTorch and most libraries. The paper multiplies it only by the factor of the schedule:
+\`x = (1 - factor weightDecay) x\`. To follow the paper, write \`decayScale: schedule\`. The same value of \`weightDecay\` is then stronger by a factor of 1 / lr.
 
-**Validated** equal to \`AdamW\` of PyTorch and \`optax.adamw\` within 1e-9; without decay, the results equal \`adam\` exactly.`,
+**Validated** The results equal \`AdamW\` of PyTorch and \`optax.adamw\` within 1e-9. Without decay, they equal \`adam\` exactly.`,
   cites: [
     {
       authors: 'I. Loshchilov, F. Hutter',

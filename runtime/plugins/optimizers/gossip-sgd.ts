@@ -35,40 +35,53 @@ import { averageWith, checkPeers, PEERS_PARAM, peersFigures, sendersOn } from '.
 export const gossipSgd = defineOptimizer({
   name: 'gossipSgd',
   summary: 'Decentralized SGD (D-PSGD): every worker takes a gradient step, then averages with its neighbours.',
-  doc: `Row v of X is the iterate of worker v, G has a new gradient of each worker at its own iterate, and W is the averaging matrix:
+  doc: `Each worker has its own weights, and averages them only with its neighbours in the network.
+
+Let X have the weights of each worker as a row, let G have each
+worker's gradient at its own weights, and let W be the averaging matrix. \`order\` selects the update:
 
 - **stepFirst** (adapt, then combine): \`X = W (X - lr G)\`;
 - **mixFirst** (combine, then adapt; Lian et al.): \`X = W X - lr G\`.
 
-W is symmetric and its rows sum to 1, so the mean iterate takes a step with the mean gradient. The iterates of the workers differ, more
-with larger steps. With different data at each worker, the fixed point of stepFirst on quadratics with curvatures H is the solution of
-\`(I - W (I - lr H)) X = lr W H C\`, and the mean has a bias that decreases with lr.
+W is symmetric and its rows sum to 1, so the mean of the workers' weights takes a step with the mean gradient. The workers' weights differ from each other, and
+more so with a larger learning rate.
+
+If the workers have different data, their mean converges to a point beside the optimum. This bias shrinks with \`lr\`. For \`stepFirst\` on quadratics with curvatures
+H and centres C, the final weights solve \`(I - W (I - lr H)) X = lr W H C\`.
 
 **Other optimizers** Instead of a step size, each worker can have its own optimizer: \`gossipSgd(momentum(lr: 0.1, weightDecay:
 1e-4))\`. Its state, such as the momentum, is not averaged. Published runs on ImageNet use momentum, weight decay and a schedule.
 
-**Compression**, as in CHOCO-SGD: with \`workers(8, compressor: topK(share: 0.1), errorFeedback: true)\`, every neighbour keeps a copy
-\`c_v\` of an iterate, and worker v only sends the compressed difference, \`c_v = c_v + C(x_v - c_v)\`. Then \`x_v = x_v + consensusStep
-sum W_vw (c_w - c_v)\`. Unbiased compressors are scaled down to the smallest error. Without error feedback, \`c_v = C(x_v)\`, and
+**Compression** With \`workers(8, compressor: topK(share: 0.1), errorFeedback: true)\`, the method is CHOCO-SGD. The neighbours of worker v keep a copy \`c_v\` of its
+weights \`x_v\`. The worker sends only the compressed difference from that copy, and then moves towards its neighbours' copies:
+
+\`\`\`text
+c_v = c_v + compress(x_v - c_v)
+x_v = x_v + consensusStep sum W_vw (c_w - c_v)
+\`\`\`
+
+The output of an unbiased compressor is scaled down by the factor that minimizes its error. Without error feedback, the copy is just \`compress(x_v)\`, and the
 workers do not reach consensus.
 
-**Corrupted neighbours** With an aggregator such as \`workers(8, aggregator: median)\`, it combines the iterates of a worker and its neighbours
-instead of W, as in BRIDGE. With \`centeredClipping(center: zero)\`, this is ClippedGossip. All neighbours then have equal weights, so
-workers with more neighbours count more. With unequal data, even \`trimmedMean(0)\` ends away from the common minimum.
+**Corrupted neighbours** With an aggregator, as in \`workers(8, aggregator: median)\`, each worker combines its own and its neighbours' weights with that aggregator
+instead of W, as in BRIDGE. With \`centeredClipping(center: zero)\`, this is ClippedGossip.
+
+An aggregator treats all neighbours equally, so workers with more neighbours have more influence. With unequal data, even \`trimmedMean(0)\` therefore ends away from
+the common minimum.
 
 **mixingRate** is the largest absolute eigenvalue of W except 1: without gradients, the differences between workers decrease by this
 factor per round. For a ring of n workers, it is \`(1 + 2 cos(2 pi / n)) / 3\`.
 
-**peers** can change the graph from step to step. With onePeerExponential, worker v averages in step k with worker
-\`v - 2^(k mod ceil(log2 n))\` modulo \`n\`, each with the weight 1/2, as in stochastic gradient push (SGP). Without gradients, all workers
-have the exact mean after \`log2 n\` steps if n is a power of two. The mixingRate is then 0, otherwise the mean factor per step.
+**Changing neighbours** With \`peers: onePeerExponential\`, each worker averages with only one other worker per step, as in stochastic gradient push (SGP). In step k,
+worker v takes the mean with worker \`v - 2^(k mod ceil(log2 n))\`, modulo \`n\`. If n is a power of two and there are no gradients, all workers have the exact mean
+after \`log2 n\` steps, and the \`mixingRate\` is 0. For other n, the \`mixingRate\` is the mean factor per step.
 
-With randomMatching, pairs of neighbours average, and each step draws new pairs. On a complete graph of n workers, a step reduces the
+With \`peers: randomMatching\`, pairs of neighbours average, and each step draws new pairs. On a complete graph of n workers, a step reduces the
 expected squared distance from consensus by the factor \`(n - 2) / (2 (n - 1))\` if n is even, and by 1/2 if it is odd. There is no
 mixingRate.
 
-**Cost** a message of the size of the iterate over every edge and direction per step, or at most one message per worker with the other
-peers; workers only wait for the workers that they receive from. With mixFirst, messages are sent while gradients are computed.
+**Cost** In each step, a worker sends its weights to every neighbour, or to at most one worker with the other values of \`peers\`. It waits only for the workers from
+which it receives. With \`order: mixFirst\`, the messages are sent while the gradients are computed.
 
 **Validated** the fixed point on heterogeneous quadratics equals the solution of the linear system; on a complete graph it equals
 SGD with the mean gradient. The one-peer exponential graph averages exactly for powers of two, and at the mixingRate for other

@@ -9,18 +9,17 @@ import { spreadCurvatures } from './quadratic/spread-curvatures.ts';
 export const quadratic = defineProblem({
   name: 'quadratic',
   summary: 'Convex quadratic with given curvatures and Gaussian gradient noise; minimum 0 at the origin.',
-  doc: `The loss is \`f(x) = 1/2 (h1 x1^2 + ... + hd xd^2)\` with curvatures \`hi > 0\`; the gradient is \`hi xi\` plus normal noise with the standard
-deviation \`noise\` in every coordinate. The coordinate axes are the eigenvectors, so the coordinates are independent. With two of them,
-charts can show the loss as contours.
+  doc: `The loss is a bowl, \`f(x) = 1/2 (h1 x1^2 + ... + hd xd^2)\`, with a positive curvature for each coordinate. To imitate random batches, \`noise\` adds normal noise with
+that standard deviation to each coordinate of the gradient. The coordinates are independent of each other. With two coordinates, charts can show the loss as contours.
 
-**Curvatures** are listed, \`quadratic(10, 1)\`, or, if the list is empty, \`dimension\` values from 1 down to \`1 / condition\` with a
+**Curvatures** You can list them, as in \`quadratic(10, 1)\`. Otherwise, there are \`dimension\` curvatures, which fall from 1 to \`1 / condition\` with a
 constant ratio.
 
-**Smoothness** L is the largest curvature, **strong convexity** mu the smallest. Gradient descent converges for a step size below 2 / L,
-with the factor \`max |1 - lr hi|\` per step.
+**Smoothness** The smoothness constant L is the largest curvature, and the strong convexity mu is the smallest. Gradient descent converges for a learning rate below
+2 / L. Each step then shrinks the distance to the minimum at least by the factor \`max |1 - lr hi|\`.
 
 **Unequal workers** With \`minimumSpread\` or \`curvatureSpread\`, each worker has its own random quadratic. Their mean is f plus a
-constant, so the metrics stay those of f. Use them to test a method: equal workers hide many mistakes in communication.
+constant, so the metrics still describe f. Use unequal workers to test a method: equal workers hide many mistakes in communication.
 
 **Noise** With gradient descent, the mean loss converges to \`lr noise^2 / 2\` times the sum of \`1 / (2 - lr hi)\`.
 

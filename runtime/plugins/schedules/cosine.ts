@@ -6,8 +6,10 @@ import { checkWarmUp, DECAY_PARAMS, requireSteps, unusedWarmUp, withWarmUp } fro
 export const cosine = defineSchedule({
   name: 'cosine',
   summary: 'Cosine decay to a given fraction of the learning rate, after an optional linear warm-up.',
-  doc: `Over \`steps\` steps: \`end + (1 - end) (1 + cos(pi t)) / 2\` with t from 0 to 1 after the warm-up, then constantly \`end\`. During the
-warm-up the factor of step k, counted from 0, is \`(k + 1) / warmup\`, or \`k / warmup\` with \`firstStep: zero\`.
+  doc: `The schedule gives a factor for the learning rate. After the warm-up, the factor falls from 1 to \`end\`. It reaches \`end\` at step \`steps\`, and then stays there. The decay follows
+\`end + (1 - end) (1 + cos(pi t)) / 2\`, where t goes from 0 to 1.
+
+During the warm-up, the factor of step k, counted from 0, is \`(k + 1) / warmup\`. With \`firstStep: zero\`, it is \`k / warmup\`.
 
 **The same as** \`CosineAnnealingLR(T_max=steps)\` of PyTorch, after \`LinearLR(start_factor=1/warmup, total_iters=warmup-1)\`. With
 \`firstStep: zero\` it is \`optax.warmup_cosine_decay_schedule\` and \`get_cosine_schedule_with_warmup\` of Hugging Face.

@@ -20,10 +20,10 @@ borders. There are no switches: ranks forward messages for others.
 - **Degree** 2 per side longer than 2, 1 at the borders and for a side of 2.
 - **Diameter** \`(k1 - 1) + ... + (km - 1)\` hops.
 - **Bisection** \`2 n / k\` directed links for an even longest side k.
-- **Order of links** at a rank: per dimension, slowest first, the minus and then the plus neighbour; in two dimensions
-  north, south, west, east.
+- **Order of links** at a rank: dimension by dimension, beginning with the first, to the previous and then to the next neighbour. In two
+  dimensions, this is north, south, west, east.
 
-A corner rank only has one link per dimension for the whole message, so the corners limit an all-reduce on a mesh. \`mesh(8)\` is a line.
+A corner rank has only one link per dimension, over which it must exchange the whole message, so the corners limit an all-reduce on a mesh. \`mesh(8)\` is a line.
 Links of different dimensions may differ in bandwidth and latency.
 
 **Validated**: tests count links, degree, diameter and bisection; the links of 4x4 and 8x8 match the MultiTree authors' simulator.`,

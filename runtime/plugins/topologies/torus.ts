@@ -16,13 +16,12 @@ export const torus = defineTopology({
 a neighbour of the first. There are no switches: ranks forward messages for others.
 
 - **Ranks** \`n = k1 * k2 * ... * km\`, numbered row by row: the last dimension varies fastest.
-- **Directed links** \`2 m n\` if every side is at least 3. A side of 2 has one cable per pair and not two, a side of
-  1 none.
+- **Directed links** \`2 m n\` if every side is at least 3. A side of 2 has one cable per pair, not two, and a side of 1 has none.
 - **Degree** 2 per side longer than 2, 1 for a side of 2.
 - **Diameter** \`floor(k1 / 2) + ... + floor(km / 2)\` hops.
 - **Bisection** \`4 n / k\` directed links for an even longest side k of 4 or more.
-- **Order of links** at a rank: per dimension, slowest first, the minus and then the plus neighbour; in two dimensions
-  north, south, west, east.
+- **Order of links** at a rank: dimension by dimension, beginning with the first, to the previous and then to the next neighbour. In two
+  dimensions, this is north, south, west, east.
 
 Links of different dimensions may differ in bandwidth and latency, as the links inside a node and between nodes do. TPU pods have such
 networks. The 4x4 and 8x8 tori of the MultiTree paper have links of 16 GB/s and 150 ns.

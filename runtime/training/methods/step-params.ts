@@ -18,7 +18,7 @@ export const SCHEDULE_PARAM = {
   knownAs: ['LR scheduler', 'lr_scheduler_type (Hugging Face)'],
   kind: 'kind',
   of: 'schedule',
-  doc: 'Learning-rate schedule, which changes the step size during the run.',
+  doc: 'Learning-rate schedule, which changes the learning rate during the run.',
   default: 'constantRate',
   suggestions: ['constantRate', 'cosine(steps: 1000)', 'polynomial(steps: 1000)', 'stepDecay(every: 100)'],
 } as const satisfies Params[string];
@@ -28,7 +28,7 @@ export const MOMENTUM_PARAM = {
   tuning: 'decay',
   doc:
     'Momentum: the fraction of the last step that is added to the next one, below 1. In ' +
-    'total, a gradient moves the iterate by lr / (1 - momentum) times itself.',
+    'total, a gradient moves the weights by lr / (1 - momentum) times itself.',
   default: 0.9,
   suggestions: ['0', '0.5', '0.9', '0.99'],
 } as const satisfies Params[string];
@@ -37,7 +37,7 @@ export const WEIGHT_DECAY_PARAM = {
   kind: 'real',
   neutral: 0,
   min: 0,
-  doc: 'Coupled L2 decay: `weightDecay` times the iterate is added to the gradient, before momentum and step size. AdamW differs: its decay is decoupled.',
+  doc: 'Coupled L2 decay: `weightDecay` times the weights is added to the gradient, before momentum and the learning rate apply. `adamw` has decoupled decay instead.',
   default: 0,
   suggestions: ['0', '0.0001', '0.01'],
 } as const satisfies Params[string];
