@@ -122,7 +122,7 @@ function ownVersionOf({ name, written, params, writtenDifferences = [] }: AnyDes
   const without = missing.length > 0 ? `, without ${missing.join(', ')}` : '';
   const differences = writtenDifferences.map(({ doc }) => `- ${doc}`).join('\n');
   return paragraphs(
-    `This [body](../concepts.md#bodies) does the same as \`${name}\`${without}. Copy it into your file to change it.`,
+    `This [body](../concepts.md#bodies) implements \`${name}\`${without}. Copy it into your file to change it.`,
     fence(written),
     differences === '' ? '' : `It differs from the built-in version:\n\n${differences}`,
   );
