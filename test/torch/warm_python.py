@@ -8,7 +8,9 @@ the two ends with the other. Options and signals are not passed on. The exit cod
 
 import contextlib
 import gc
+import glob
 import importlib
+import importlib.machinery
 import itertools
 import json
 import os
@@ -19,9 +21,11 @@ import socket
 import sys
 import threading
 import warnings
+from types import CodeType
 
 STREAMS = [0, 1, 2]
 FINISHED = b"finished"
+SUPPORT_MODULES = ["dist/*.py", "dist/syncline_*/*.py"]
 
 
 def call(address: str, arguments: list[str]) -> None:
@@ -73,10 +77,29 @@ def reap_children(*_: object) -> None:
             pass
 
 
+def compile_support_modules() -> None:
+    """Python stores no bytecode in tests, so each fork would compile these modules again."""
+    loader = importlib.machinery.SourceFileLoader
+    to_code = loader.source_to_code
+    compiled: dict[tuple[str, bytes], CodeType] = {}
+    for pattern in SUPPORT_MODULES:
+        for path in map(os.path.abspath, glob.glob(pattern)):
+            with open(path, "rb") as file:
+                source = file.read()
+            compiled[path, source] = compile(source, path, "exec", dont_inherit=True)
+
+    def source_to_code(self: object, source: bytes, path: str, *args: object, **options: object) -> CodeType:
+        return compiled.get((path, source)) or to_code(self, source, path, *args, **options)
+
+    loader.source_to_code = source_to_code
+
+
 def serve(address: str, module: str) -> None:
     listener = socket.create_server(address, family=socket.AF_UNIX)
     print("listening", flush=True)
     importlib.import_module(module)
+    importlib.import_module("numpy.random")
+    compile_support_modules()
     gc.freeze()
     signal.signal(signal.SIGCHLD, reap_children)
     while sys.stdin not in select.select([listener, sys.stdin], [], [])[0]:
