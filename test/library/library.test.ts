@@ -16,6 +16,8 @@ const SWEEP = `experiment long {
   allreduce 1 MiB on ring(n, bandwidth: 1 GB/s) using ring
   vary n = 2 .. 2000
 }`;
+/** Checking the long sweep takes seconds. */
+const SHORT_SWEEP = SWEEP.replace('2000', '4');
 
 describe('the library', () => {
   before(async () => {
@@ -24,7 +26,7 @@ describe('the library', () => {
 
   itLong('explains a point with progress, and can be cancelled', async () => {
     const counts: number[] = [];
-    const { points } = await explain(SWEEP, { point: 2, onProgress: ({ done }) => counts.push(done) });
+    const { points } = await explain(SHORT_SWEEP, { point: 2, onProgress: ({ done }) => counts.push(done) });
     assert.deepEqual([points[0].axes, points[0].limitingLinks[0].bytes], [{ n: 4 }, 1.5 * 2 ** 20]);
     assert.equal(counts[0], 0);
     const abort = new AbortController();
@@ -98,9 +100,9 @@ describe('the library', () => {
       return error;
     };
     assert.equal((await refused('nowhere.syncline')).message, 'there is no file `nowhere.syncline`');
-    assert.match((await refused(SWEEP, { experiment: 'lang' })).message, /did you mean `long`\?/);
-    assert.match((await refused(SWEEP, { set: { m: 4 } })).message, /there is no .*`m`|`n`/);
-    const { issues } = await refused(SWEEP.replace('GB/s', 'GB'));
+    assert.match((await refused(SHORT_SWEEP, { experiment: 'lang' })).message, /did you mean `long`\?/);
+    assert.match((await refused(SHORT_SWEEP, { set: { m: 4 } })).message, /there is no .*`m`|`n`/);
+    const { issues } = await refused(SHORT_SWEEP.replace('GB/s', 'GB'));
     assert.deepEqual(
       issues.map(({ line, code }) => [line, code]),
       [[2, 'unit/mismatch']],
