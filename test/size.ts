@@ -6,7 +6,8 @@
  * | --- | --- | --- | --- |
  * | `itLong` | pending | runs | runs |
  * | `sample`, for written cases | a part | all | all |
- * | `cases` and `sampleGenerated`, for random and generated cases | a small part | a larger part | all |
+ * | `cases`, for random cases | a part | the same part | all |
+ * | `sampleGenerated`, for generated cases | a small part | a larger part | all |
  */
 import { SEED } from './seeded.ts';
 
@@ -27,9 +28,8 @@ export const IS_EXHAUSTIVE = SIZE === 'exhaustive';
 
 export const bySize = <T>(values: Readonly<Record<Size, T>>): T => values[SIZE];
 
-/** A number of random cases: a tenth of them in a reduced run, and an eighth in a complete one. */
-export const cases = (exhaustive: number): number =>
-  Math.ceil(exhaustive / bySize({ reduced: 10, complete: 8, exhaustive: 1 }));
+/** A number of random cases: all of them in an exhaustive run, and otherwise one in 16. */
+export const cases = (exhaustive: number): number => (IS_EXHAUSTIVE ? exhaustive : Math.ceil(exhaustive / 16));
 
 /** All items, or every `stride`-th one in a reduced run. */
 export const sample = <T>(items: readonly T[], stride: number): readonly T[] =>

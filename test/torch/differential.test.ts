@@ -21,7 +21,7 @@ import {
 } from '../runtime/bodies/methods/differential/evaluators.ts';
 import { DIMENSION, randomBody } from '../runtime/bodies/methods/differential/random-bodies.ts';
 import { SEED, seededStream } from '../seeded.ts';
-import { cases as countOf, IS_EXHAUSTIVE } from '../size.ts';
+import { bySize, IS_EXHAUSTIVE } from '../size.ts';
 import { asWeight, DEVICE_MODEL, onDevice } from './differential/on-device.ts';
 import { LIST_DECLARATIONS, randomLists } from './differential/random-lists.ts';
 import { type Case, MESSAGE_DECLARATIONS, randomMessages } from './differential/random-messages.ts';
@@ -29,7 +29,7 @@ import { trustedFolder } from './run-model.ts';
 import { warmPythonWithOptimizers } from './warm-python.ts';
 
 const FOLDER = path.resolve('out/torch-differential');
-const N_BODIES = Number(process.env.SYNCLINE_BODIES ?? countOf(48));
+const N_BODIES = Number(process.env.SYNCLINE_BODIES ?? bySize({ reduced: 5, complete: 6, exhaustive: 48 }));
 const N_LISTS = Number(process.env.SYNCLINE_LISTS ?? (IS_EXHAUSTIVE ? 200 : 12));
 const TOLERANCE = 1e-9;
 
