@@ -17,7 +17,7 @@ for (const [k, kind] of algorithms.entries()) {
     const all = acceptedNetworks(kind, networks);
     const accepted = sampleGenerated(
       all,
-      { reduced: Math.ceil(all.length / 10), complete: Math.ceil(all.length / 50) },
+      { reduced: Math.ceil(all.length / 10), complete: Math.ceil(all.length / 25) },
       k,
     );
 

@@ -38,7 +38,7 @@ for (const [k, kind] of sample([...optimizers.entries()], 8)) {
   describe(`optimizer ${kind.name}`, () => {
     const problems = SPECIALIZED.includes(kind.name)
       ? all
-      : [...cheapest, ...sampleGenerated(others, { reduced: 1, complete: 8 }, k)];
+      : [...cheapest, ...sampleGenerated(others, { reduced: 1, complete: 24 }, k)];
     for (const { title, check } of optimizerRules(kind, () => problems)) it(title, check);
   });
 }

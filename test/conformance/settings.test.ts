@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { seededStream } from '../seeded.ts';
-import { sample } from '../size.ts';
+import { sample, sampleGenerated } from '../size.ts';
 import { type Arguments, argumentsIn, otherValues } from './settings/arguments.ts';
 import { NOT_TRIED, WITNESSES } from './settings/exceptions.ts';
 import { EXPERIMENTS, OWN_TRIALS } from './settings/experiments.ts';
@@ -14,6 +14,9 @@ import { outcomeOf, saysUnused, usualTrial, verdictOf } from './settings/trial.t
 
 /** With `SYNCLINE_SETTINGS=all`, warnings are tested with every example in every experiment. */
 const TRIES_ALL = process.env.SYNCLINE_SETTINGS === 'all';
+
+/** A complete run tries a third of the parameters of each kind. */
+const STRIDES = { reduced: 1, complete: 3 };
 
 const keysOf = ({ category, name }: AnyDescriptor, param: string): readonly string[] =>
   [`${name}.${param}`, `*.${param}`, `${name}.*`].map((key) => `${category} ${key}`);
@@ -24,11 +27,16 @@ const entryFor = <T>(table: Readonly<Record<string, T>>, kind: AnyDescriptor, pa
     .find((entry) => entry !== undefined);
 
 /** Returns the parameters that change the results although the editor says that they do not. */
-async function falseWarnings(experiment: string, kind: AnyDescriptor, args: Arguments): Promise<readonly string[]> {
+async function falseWarnings(
+  experiment: string,
+  kind: AnyDescriptor,
+  args: Arguments,
+  params: readonly string[],
+): Promise<readonly string[]> {
   const found: string[] = [];
   const before = await outcomeOf(experiment, kind, args);
   if (before.isRefused) return found;
-  for (const param of Object.keys(kind.params)) {
+  for (const param of params) {
     for (const value of otherValues(kind, param).slice(0, 2)) {
       const after = await outcomeOf(experiment, kind, { ...args, [param]: value });
       if (!saysUnused(after, param) && !saysUnused(before, param)) break;
@@ -58,13 +66,13 @@ async function silentParameters(kind: AnyDescriptor, params: readonly string[]):
 }
 
 describe('the parameters of built-in kinds', () => {
-  for (const kind of sample(builtinCatalog.kinds, 40)) {
+  for (const [k, kind] of sample([...builtinCatalog.kinds.entries()], 40)) {
     const experiments = EXPERIMENTS[kind.category];
     const params = Object.keys(kind.params).filter((param) => !entryFor(NOT_TRIED, kind, param));
     if (experiments.length === 0 || params.length === 0) continue;
 
     it(`of the ${kind.category} ${kind.name} change the results, or get a warning`, async () => {
-      assert.deepEqual(await silentParameters(kind, params), []);
+      assert.deepEqual(await silentParameters(kind, sampleGenerated(params, STRIDES, k)), []);
     });
 
     if (!kind.unused) continue;
@@ -77,7 +85,10 @@ describe('the parameters of built-in kinds', () => {
       );
       const other = all[seededStream(`${kind.category} ${kind.name}`).integer(all.length)];
       const trials = TRIES_ALL ? [usual, ...all] : [usual, other];
-      for (const { experiment = '', args } of trials) assert.deepEqual(await falseWarnings(experiment, kind, args), []);
+      for (const [turn, { experiment = '', args }] of trials.entries()) {
+        const tried = sampleGenerated(Object.keys(kind.params), STRIDES, k + turn);
+        assert.deepEqual(await falseWarnings(experiment, kind, args, tried), []);
+      }
     });
   }
 

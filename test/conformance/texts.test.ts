@@ -113,9 +113,9 @@ describe('the text of a built-in optimizer', () => {
       const stated = kind.writtenDifferences?.filter(({ settings }) => settings) ?? [];
       const unseen = new Set(stated);
       for (const [turn, args] of CALLS[kind.name].entries()) {
-        // The calls share the settings among them. In a complete run, a kind has half of them, and the next kind the others.
-        const strides = { reduced: 3, complete: 2 * CALLS[kind.name].length };
-        const shift = 2 * turn + OPTIMIZERS.indexOf(kind);
+        // The calls share the settings among them. In a complete run, a kind has a quarter of them, and the next kinds the others.
+        const strides = { reduced: 3, complete: 4 * CALLS[kind.name].length };
+        const shift = 4 * turn + OPTIMIZERS.indexOf(kind);
         const [builtIn, text] = await specsOfCall(kind, args);
         assert.ok(run(builtIn).ok, args);
         for (const [k, setting] of sampleGenerated([...SETTINGS.entries()], strides, shift)) {

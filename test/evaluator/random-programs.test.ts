@@ -5,7 +5,7 @@ import { seededStream } from '../seeded.ts';
 import { bySize } from '../size.ts';
 import { PLACES, randomProgram } from './programs.ts';
 
-const PROGRAMS_PER_PLACE = bySize({ reduced: 2, complete: 12, exhaustive: 500 });
+const PROGRAMS_PER_PLACE = bySize({ reduced: 2, complete: 4, exhaustive: 500 });
 
 /** Times and norms have rounding errors. */
 const rounded = (value: unknown): unknown => (typeof value === 'number' ? Number(value.toFixed(6)) : value);

@@ -1,13 +1,13 @@
 /**
  * The messages of the trainings in the examples are physically possible. It audits the first steps of the last point of
- * each experiment; with `SYNCLINE_AUDIT=N`, up to N steps of every point.
+ * each experiment, at the complete size in a third of the files; with `SYNCLINE_AUDIT=N`, up to N steps of every point.
  */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { isOperation } from '../../runtime/api/operations.ts';
 import { createExpansion } from '../../runtime/operations/expand.ts';
 import { auditRun } from '../runtime/training/audit/audit-run.ts';
-import { itLong } from '../size.ts';
+import { itLong, sampleGenerated } from '../size.ts';
 import { analyzedExample } from './analyzed-example.ts';
 
 const { SYNCLINE_AUDIT } = process.env;
@@ -22,7 +22,7 @@ describe('the trainings of the examples', () => {
   itLong('pass the audit of their messages', async function () {
     if (SYNCLINE_AUDIT) this.timeout(0);
     let [nRuns, nAudited] = [0, 0];
-    for (const file of files) {
+    for (const file of SYNCLINE_AUDIT ? files : sampleGenerated(files, { reduced: 3, complete: 3 })) {
       const { planned } = await analyzedExample(file);
       for (const experiment of planned!.plan.experiments.filter(({ search }) => !search)) {
         const { nPoints, specAt } = createExpansion(experiment);

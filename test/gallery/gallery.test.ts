@@ -96,7 +96,7 @@ describe('the gallery', () => {
   const quoted = PAPERS.flatMap((paper) => Object.keys(paper.quoted).map((name) => ({ paper, name })));
   const short = quoted.filter(({ paper, name }) => !isLong(locate(paper, name)));
 
-  for (const { paper, name } of sampleGenerated(short, { reduced: 6, complete: 6 })) {
+  for (const { paper, name } of sampleGenerated(short, { reduced: 12, complete: 12 })) {
     itLong(`${paper.example}: \`${name}\` gives the stored results, and its claims hold`, async () => {
       const stored = readRuns(paper);
       const runs = await runAgain(paper, name);

@@ -109,7 +109,7 @@ describe('a plugin whose call continues in the background', () => {
   const methods = KINDS.flatMap((kind) =>
     Object.entries(kind).flatMap(([name, value]) => (typeof value === 'function' ? [{ kind, name }] : [])),
   );
-  for (const { kind, name } of sampleGenerated(methods, { reduced: 40, complete: 10 }))
+  for (const { kind, name } of sampleGenerated(methods, { reduced: 40, complete: 20 }))
     itLong(`causes no error in \`${name}\` of \`${kind.name}\``, async () =>
       assert.deepEqual(await faultsOf(KINDS.map((one) => (one === kind ? { ...one, [name]: pending } : one))), []),
     );

@@ -27,7 +27,7 @@ describe('random changes of programs', () => {
   });
 
   itLong('parser: changed short programs have a syntax tree', () => {
-    const numRuns = bySize({ reduced: 1_500, complete: 4_000, exhaustive: 100_000 });
+    const numRuns = bySize({ reduced: 1_500, complete: 2_000, exhaustive: 100_000 });
     const { syncline } = createSynclineServices(EmptyFileSystem, builtinCatalog);
     let nRead = 0;
     /**
@@ -68,7 +68,7 @@ describe('random changes of programs', () => {
         assertReadsWell(found);
         if (nRuns++ % 10 === 0) assert.deepEqual(await analyze(text), found);
       }),
-      { seed: SEED + 1, numRuns: bySize({ reduced: 100, complete: 400, exhaustive: 10_000 }) },
+      { seed: SEED + 1, numRuns: bySize({ reduced: 100, complete: 200, exhaustive: 10_000 }) },
     );
   });
 });

@@ -14,7 +14,7 @@ import { GIVEN_NAMES } from '../../runtime/bodies/methods/given-names.ts';
 import { WORDS } from '../../runtime/bodies/methods/words/words.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { inFolder } from '../cli/call-cli.ts';
-import { IS_EXHAUSTIVE, itLong, sample } from '../size.ts';
+import { IS_EXHAUSTIVE, itLong, sample, sampleGenerated } from '../size.ts';
 import { linesOf } from './compare.ts';
 
 /** Names that files could never declare. No list may grow; only a new kind of body can have new inputs. */
@@ -49,6 +49,10 @@ const BUILT_IN = [
 ].filter((name) => /^\w+$/.test(name) && !KEYWORDS.includes(name));
 const ALL = sample(BUILT_IN, 8);
 const IN_BODIES = ALL.filter((name) => !INPUTS_OF_BODIES.optimizer.includes(name));
+
+/** For the declarations that take long to check. Constants, functions and parameters always have all names. */
+const someOf = (names: readonly string[], turn: number): readonly string[] =>
+  sampleGenerated(names, { reduced: 1, complete: 4 }, turn);
 
 /** What the experiments run is imported, so that it does not depend on the names under test. */
 const SHARED = `topology myRing = ring(4, bandwidth: 1 GB/s)
@@ -94,7 +98,7 @@ describe('every built-in name can be declared', () => {
   const claimOf = (names: readonly string[]): string =>
     `expect sum([${each(names, (name, value) => `((${name}) - ${value}) ^ 2`, ', ')}]) == 0`;
   const claims = claimOf(ALL);
-  const assertColumns = (reports: readonly ExperimentReport[], names = ALL): void => {
+  const assertColumns = (reports: readonly ExperimentReport[], names: readonly string[]): void => {
     for (const { rows, axes, metrics } of reports) {
       const columns = namesOf([...axes, ...metrics]);
       assert.equal(new Set(columns).size, columns.length);
@@ -110,13 +114,14 @@ describe('every built-in name can be declared', () => {
   );
 
   itLong('as a column', async () => {
-    const columns = each(ALL, (name, value) => `let ${name} = ${value}`);
-    assertColumns(await reportsOf(experiments(`vary myOne = [1, 2]\n${columns}\n${claims}`)));
+    const names = someOf(ALL, 0);
+    const columns = each(names, (name, value) => `let ${name} = ${value}`);
+    assertColumns(await reportsOf(experiments(`vary myOne = [1, 2]\n${columns}\n${claimOf(names)}`)), names);
   });
 
   itLong('as an axis', async () => {
     // In groups, because the time of a check grows with the square of the number of axes.
-    for (const names of chunk([...ALL], IS_EXHAUSTIVE ? ALL.length : 50)) {
+    for (const names of chunk([...someOf(ALL, 1)], IS_EXHAUSTIVE ? ALL.length : 50)) {
       const axes = `vary (myOne, ${names.join(', ')}) = [(1, ${each(names, (_, value) => `${value}`, ', ')})]`;
       assertColumns(await reportsOf(experiments(`${axes}\n${claimOf(names)}`)), names);
     }
@@ -140,11 +145,10 @@ describe('every built-in name can be declared', () => {
     await trained(declared);
   });
 
-  for (const word of sample(['let', 'state'], 2)) {
+  for (const [turn, word] of sample(['let', 'state'], 2).entries()) {
     it(`as a variable of a method, by ${word}`, async () => {
       // In several bodies, because the time to check one grows faster than its length.
-      for (let first = 0; first < IN_BODIES.length; first += 100) {
-        const names = IN_BODIES.slice(first, first + 100);
+      for (const names of chunk([...someOf(IN_BODIES, turn)], 100)) {
         await trained(`optimizer myOwn {
           ${each(names, (name, value) => `${word} ${name}${word === 'state' ? ': real' : ''} = ${value}\n${name} = ${name} * 1`)}
           ${each(names, (name, value) => `require (${name}) == ${value}`)}
@@ -155,14 +159,15 @@ describe('every built-in name can be declared', () => {
   }
 
   itLong('as a kind', async () => {
-    const kinds = each(ALL, (name, value) => `optimizer ${name} = myRule(${value / 1000})`);
+    const names = someOf(ALL, 2);
+    const kinds = each(names, (name, value) => `optimizer ${name} = myRule(${value / 1000})`);
     const line = 'train myProblem with myKind for 1 steps';
-    const [{ rows }] = await reportsOf(`${kinds}\nexperiment myOne { ${line} vary myKind = [${ALL.join(', ')}] }`);
-    assert.equal(new Set(rows.map(({ loss }) => loss)).size, ALL.length);
+    const [{ rows }] = await reportsOf(`${kinds}\nexperiment myOne { ${line} vary myKind = [${names.join(', ')}] }`);
+    assert.equal(new Set(rows.map(({ loss }) => loss)).size, names.length);
   });
 
   itLong('as a kind that a method calls', () => {
-    const names = IN_BODIES.filter((name) => !isOlderFunction(name));
+    const names = someOf(IN_BODIES, 3).filter((name) => !isOlderFunction(name));
     return trained(`${each(names, (name) => `compressor ${name} = mySparse(1)`)}
       optimizer myOwn { ${each(names, (name) => `x = x - 0.001 * (${name}(gradient))`)} }`);
   });

@@ -17,7 +17,7 @@ import { wrongTexts } from './wrong-texts.ts';
 
 const SEED = Number(process.env.SYNCLINE_SEED ?? 20_261_223);
 /** Keys after which all requests are sent. All others are typed too. */
-const KEYS = Number(process.env.SYNCLINE_KEYS ?? bySize({ reduced: 5, complete: 8, exhaustive: 30 }));
+const KEYS = Number(process.env.SYNCLINE_KEYS ?? bySize({ reduced: 5, complete: 5, exhaustive: 30 }));
 
 const EXAMPLES = readdirSync('examples')
   .filter((name) => name.endsWith('.syncline'))

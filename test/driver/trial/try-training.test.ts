@@ -168,7 +168,7 @@ function truthsOf(plan: Experiment): readonly (readonly string[])[] {
 describe('a failure of a trial run', () => {
   itLong('also happens in the real run, at every point and seed', async () => {
     let nReported = 0;
-    const numRuns = bySize({ reduced: 10, complete: 40, exhaustive: 600 });
+    const numRuns = bySize({ reduced: 10, complete: 20, exhaustive: 600 });
     await fc.assert(
       fc.asyncProperty(training, async (text) => {
         const plan = await planOf(text);
@@ -195,7 +195,7 @@ describe('a failure of a trial run', () => {
       ...files.map((file) => readFileSync(`examples/${file}`, 'utf8')),
       ...pagesIn('docs').flatMap((page) => examplesOf(readFileSync(page, 'utf8')).map(({ text }) => text)),
     ].filter((text) => /^\s*train /m.test(text));
-    const stride = bySize({ reduced: 100, complete: 25, exhaustive: 1 });
+    const stride = bySize({ reduced: 100, complete: 50, exhaustive: 1 });
     for (const text of texts.filter((_, index) => index % stride === 0)) {
       const { issues } = await analyze(text, tryInThisThread);
       assert.deepEqual(

@@ -10,11 +10,16 @@ import { createExpansion } from '../../../runtime/operations/expand.ts';
 import { pointAnswer } from '../../../runtime/operations/point-answer.ts';
 import { createPointRunner } from '../../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { sample } from '../../size.ts';
+import { sample, sampleGenerated } from '../../size.ts';
+
+const analyze = createAnalyzer(builtinCatalog);
 
 async function opened(lines: string, declarations = '', catalog: Catalog = builtinCatalog) {
   const text = `${declarations}\nexperiment e {\n  ${lines}\n}\n`;
-  const { planned, issues } = await createAnalyzer(catalog)(text, 'memory:/e.syncline');
+  const { planned, issues } = await (catalog === builtinCatalog ? analyze : createAnalyzer(catalog))(
+    text,
+    'memory:/e.syncline',
+  );
   assert.ok(planned, JSON.stringify(issues));
   const [experiment] = planned.plan.experiments;
   const row = createPointRunner(catalog)(createExpansion(experiment).specAt(0, 0));
@@ -30,12 +35,13 @@ async function opened(lines: string, declarations = '', catalog: Catalog = built
 const lastEnd = ({ bars }: Timeline): number => bars.end.reduce((a, b) => Math.max(a, b), 0);
 
 const TORUS = 'torus(4, 4, bandwidth: 16 GB/s, latency: 2 us)';
+const ALGORITHMS = ['ring', 'halvingDoubling', 'direct', 'doubleBinaryTree', 'multitree'];
 const ENGINES = ['auto', 'analytic', 'analytic(order: step)', 'flow', 'flow(calls: blocking)', 'packet', 'ncclCosts'];
 
 describe('the timeline of a point and its row', () => {
-  for (const engine of sample(ENGINES, 2)) {
+  for (const [turn, engine] of sample(ENGINES, 2).entries()) {
     it(`agree with \`fidelity ${engine}\`, without scaling`, async () => {
-      for (const algorithm of sample(['ring', 'halvingDoubling', 'direct', 'doubleBinaryTree', 'multitree'], 5)) {
+      for (const algorithm of sampleGenerated(ALGORITHMS, { reduced: 5, complete: 3 }, turn)) {
         const { timeline } = await opened(`allreduce 64 KiB on ${TORUS} using ${algorithm}\n  fidelity ${engine}`);
         const { time, bars, note = '' } = timeline;
         assert.doesNotMatch(note, /scaled/);

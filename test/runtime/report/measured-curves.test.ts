@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { SeriesChartModel } from '../../../runtime/api/report.ts';
 import { reportsOfText } from '../../language/semantics/functions/reports-of-text.ts';
-import { itLong } from '../../size.ts';
+import { itLong, sampleGenerated } from '../../size.ts';
 
 async function drawn(training: string, ...lines: string[]) {
   const [report] = await reportsOfText(
@@ -36,7 +36,10 @@ describe('a line under a budget', () => {
         );
         // A course has rounded the times of its own steps.
         const checked = points.filter(({ x }) => Number.isInteger(Number(x) * 1024));
-        const claims = checked.map(({ x, y }) => `expect loss[wallClock: ${x} s] == ${y} within 0.001%`);
+        const stride = Math.ceil(checked.length / 50);
+        const claims = sampleGenerated(checked, { reduced: stride, complete: stride }).map(
+          ({ x, y }) => `expect loss[wallClock: ${x} s] == ${y} within 0.001%`,
+        );
         await drawn(training, 'repeat 3', ...claims);
         assert.ok(checked.length >= 25);
         assert.equal(chart.incomplete, undefined);

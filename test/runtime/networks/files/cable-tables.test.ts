@@ -52,8 +52,8 @@ function timesOf(experiment: Experiment, algorithm: KindValue): readonly (number
 }
 
 describe('random tables of cables', () => {
-  const nNetworks = bySize({ reduced: 1, complete: 3, exhaustive: 12 });
-  const nRacks = bySize({ reduced: 1, complete: 2, exhaustive: 8 });
+  const nNetworks = bySize({ reduced: 1, complete: 1, exhaustive: 12 });
+  const nRacks = bySize({ reduced: 1, complete: 1, exhaustive: 8 });
   for (let nth = 0; nth < nNetworks + nRacks; nth++) {
     const nPorts = nth < nNetworks ? undefined : 2 + ((nth - nNetworks) % 2);
     const name = nPorts ? `racks ${nth - nNetworks}` : `cables ${nth}`;

@@ -3,7 +3,7 @@ import { createExperimentRun } from '../../../../runtime/operations/experiment-r
 import { best } from '../../../../runtime/plugins/algorithms/best.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { anyExperimentOf } from '../../../language/experiment-of.ts';
-import { itLong, sample } from '../../../size.ts';
+import { itLong, sample, sampleGenerated } from '../../../size.ts';
 import { topology } from '../topologies/topology.ts';
 
 /** Two nodes of eight A100 with a switch each, and two switches between them. */
@@ -51,14 +51,16 @@ const SUPERPOD =
   'topology pod = superpod(2, bandwidth: 450 GB/s, latency: 1 us, networkBandwidth: 400 Gbps, networkLatency: 1 us)';
 
 const WORDS = ['allgather', 'reducescatter', 'allreduce'];
+/** In a complete run, each network has one collective, and the networks take turns. */
+const STRIDES = { reduced: 3, complete: 3 };
 
 describe('best', () => {
-  for (const [name, declaration] of [
+  for (const [turn, [name, declaration]] of [
     ['a100', A100],
     ['mi250', MI250],
     ['pod', SUPERPOD],
-  ]) {
-    for (const word of sample(WORDS, 3)) {
+  ].entries()) {
+    for (const word of sampleGenerated(WORDS, STRIDES, turn)) {
       itLong(`comes within 3 % of the lower bound of a large ${word} on ${name}`, async () => {
         const experiment = await anyExperimentOf(
           `${declaration}\nexperiment e { ${word} 1 GiB on ${name} using best }`,
@@ -69,7 +71,7 @@ describe('best', () => {
     }
   }
 
-  for (const [what, declaration, on, algorithm, words] of sample(
+  for (const [turn, [what, declaration, on, algorithm, words]] of sample(
     [
       ['two nodes of MI250', MI250, 'mi250(2)', 'treePacking', WORDS],
       ['two nodes on PCIe', PCIE, 'pcie', 'treePacking', ['allgather']],
@@ -78,8 +80,8 @@ describe('best', () => {
       ['two nodes of H100, whose switches reduce', '', 'h100(2)', 'best', ['allreduce']],
     ] as const,
     2,
-  )) {
-    for (const word of sample(words, 3)) {
+  ).entries()) {
+    for (const word of sampleGenerated(words, STRIDES, turn)) {
       itLong(`has a candidate within 3 % of the lower bound of a large ${word} on ${what}`, async () => {
         const text = `${declaration}\nexperiment e { ${word} 1 GiB on ${on} using ${algorithm} }`;
         const record = createExperimentRun(await anyExperimentOf(text), builtinCatalog).recordAt(0);

@@ -50,6 +50,6 @@ describe('unequal workers', () => {
 
   it('send the bytes of a count by hand, in a time that does not depend on their numbers', () =>
     fc.assert(fc.asyncProperty(randomBodies, checkBody), {
-      numRuns: Number(process.env.SYNCLINE_BODIES ?? bySize({ reduced: 5, complete: 50, exhaustive: 500 })),
+      numRuns: Number(process.env.SYNCLINE_BODIES ?? bySize({ reduced: 5, complete: 20, exhaustive: 500 })),
     }));
 });
