@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { pick, SEED, seededStream } from '../seeded.ts';
-import { cases, itLong } from '../size.ts';
+import { bySize, itLong } from '../size.ts';
 import { EXCEPTIONS } from './pairs/exceptions.ts';
 import { FEATURES, type Feature, PAIRS } from './pairs/features.ts';
 import { LISTED_FAMILIES, OTHER_FAMILIES } from './pairs/methods.ts';
@@ -20,7 +20,7 @@ async function* combinations(): AsyncGenerator<readonly [family: readonly string
   // Most of the other optimizers communicate exactly like SGD, so together they count as one family.
   const candidates = () => [...LISTED_FAMILIES, pick(random, OTHER_FAMILIES)];
   if (SYNCLINE_PAIRS === undefined) {
-    for (let k = 0; k < Number(SYNCLINE_PAIR_SAMPLES ?? cases(30)); k++)
+    for (let k = 0; k < Number(SYNCLINE_PAIR_SAMPLES ?? bySize({ reduced: 3, complete: 4, exhaustive: 30 })); k++)
       yield [pick(random, candidates()), pick(random, PAIRS)];
     return;
   }
