@@ -199,6 +199,24 @@ describe('syncline run', () => {
     }),
   );
 
+  it('runs a single training in its own process, and leaves several seeds to threads', () => {
+    const text = (seeds: number): string => `experiment e {
+  train softmaxRegression(digits, batch: 32) with sgd(0.5) until loss < 1 within 20_000 steps
+  repeat ${seeds}
+}`;
+    return inFolder({ 'one.syncline': text(1), 'four.syncline': text(4) }, async ({ call }) => {
+      const flags = ['--jobs', '8', '--format', 'csv'];
+      const withoutRunner = {
+        runnerPath: path.resolve('test/runtime/host/process/crashing-runner.cjs'),
+        runsHere: true,
+      };
+      const here = await call(['run', 'one.syncline', ...flags], withoutRunner);
+      const apart = await call(['run', 'one.syncline', ...flags], { runsHere: false });
+      assert.deepEqual([here.code, here.stdout], [0, apart.stdout]);
+      assert.equal((await call(['run', 'four.syncline', ...flags], withoutRunner)).code, 1);
+    });
+  });
+
   it('reports a crash of the runner', () =>
     inFolder({ 'rings.syncline': RINGS }, async ({ call }) => {
       const runnerPath = path.resolve('test/runtime/host/process/crashing-runner.cjs');
