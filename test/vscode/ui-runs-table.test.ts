@@ -321,8 +321,12 @@ describe('the table of runs', () => {
 
   it('says who reaches the loss first, and what a lower latency does to each method', async () => {
     await run(overNetwork('20 ms'));
-    const verdict = await frameWith('text=/localSgd reaches a loss of .* first/');
-    await verdict.getByText(/^One seed/).waitFor();
+    // The workbench can show the same answer, but only the panel has its evidence.
+    const panel = await frameWith('text=/^One seed/');
+    await panel
+      .getByText(/localSgd reaches a loss of .* first/)
+      .first()
+      .waitFor();
     await workbench.shoot('verdict');
     await run(overNetwork('2 ms'));
     await frameWith('text=earlier run');
