@@ -23,10 +23,10 @@ export function referencePages(catalog: Catalog, answers: ReadonlyMap<string, st
     const others = linkToCategory(`All ${title[0].toLowerCase()}${title.slice(1)}`, entry.category);
     pages.set(file, `${NOTE}\n\n# ${entry.name}\n\n${text}\n\n${others}\n`);
   }
-  for (const { file, title, categories } of SHARED_PAGES) {
+  for (const { file, title, intro, categories } of SHARED_PAGES) {
     const shared = entries.filter((entry) => !hasOwnPage(entry) && categories.includes(entry.category));
     const sections = shared.map((entry) => `## ${headingOf(entry)}\n\n${entry.markdown}\n`);
-    pages.set(file, `${NOTE}\n\n# ${title}\n\n${sections.join('\n')}\n[Reference](README.md)\n`);
+    pages.set(file, `${NOTE}\n\n# ${title}\n\n${intro}\n\n${sections.join('\n')}\n[Reference](README.md)\n`);
   }
   return pages;
 }

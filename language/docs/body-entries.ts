@@ -63,7 +63,8 @@ export function functionEntries(catalog: Catalog): Entry[] {
 
 /** Empty for a function that is allowed everywhere, and for a fold, whose description says it. */
 function describePlaces({ is, places }: Overload): string {
-  if (is === 'network' || is === 'maxFlow') return 'Outside of an algorithm, the call must name its graph.';
+  if (is === 'network' || is === 'maxFlow')
+    return 'This is a network function: it reads a topology. Outside the body of an algorithm, you must pass the network as an argument, as in `of: pod`.';
   if (is === 'fold' || places.length === PLACES.length) return '';
   return inBodies(places.filter((place) => place !== 'vectorFn'));
 }

@@ -197,16 +197,19 @@ export function describeStatementKind(kind: StatementKind, keyword: string): str
 }
 
 const FOLDED: Readonly<Record<FoldInfo['over'], string>> = {
-  nothing: 'It aggregates nothing.',
-  both: 'Aggregates over the repeats of a point, or with `over:` over an axis.',
-  axis: 'Aggregates over an axis.',
+  nothing: 'The value itself does not change.',
+  both: 'It combines the runs of one point, one for each seed. With `over:`, it combines the points along an axis instead.',
+  axis: 'The argument `over:` is required.',
   links: 'It is 0 on a network without such links.',
-  steps: 'Evaluated at every step of a run.',
+  steps: 'The condition is tested at every step of the run.',
 };
 
 export function describeOverload(overload: Overload): string {
   if (overload.is !== 'fold') return describeFunction(overload);
-  return describeFunction({ ...overload, doc: `${overload.doc} ${FOLDED[overload.record.over]}` }, 'fold');
+  return describeFunction(
+    { ...overload, doc: `${overload.doc} ${FOLDED[overload.record.over]}` },
+    'function of results',
+  );
 }
 
 /** A quantity in base units and in other common units. */

@@ -43,7 +43,7 @@ ${Object.values(METRIC_GROUPS)
   .join('\n')}
 - problems and optimizers have more, such as \`accuracy\`
 
-Functions: ${FUNCTIONS.map(nameOf).join(', ')}. Folds over seeds, or with \`over: AXIS\`: ${FOLDS.map(nameOf).join(', ')}.
+Functions: ${FUNCTIONS.map(nameOf).join(', ')}. Aggregates over seeds, or with \`over: AXIS\`: ${FOLDS.map(nameOf).join(', ')}.
 
 ## Names in bodies
 

@@ -8,11 +8,30 @@ type Named = Pick<Entry, 'category' | 'name'> & { readonly of?: string };
 export const SHARED_PAGES: readonly {
   readonly file: string;
   readonly title: string;
+  readonly intro: string;
   readonly categories: readonly EntryCategory[];
 }[] = [
-  { file: 'metrics.md', title: 'Metrics', categories: ['metric'] },
-  { file: 'functions.md', title: 'Functions and variables', categories: ['function', 'fold', 'variable'] },
-  { file: 'statements.md', title: 'Measures, keywords and types', categories: ['measure', 'keyword', 'type'] },
+  {
+    file: 'metrics.md',
+    title: 'Metrics',
+    intro:
+      'A metric is a quantity that Syncline measures in each run. You can use its name in columns, charts and claims. Each heading names a metric and what reports it: an operation, a problem, an optimizer or another component. A *plan* is the result of a `pretrain` line. "No value" means that the cell of the run stays empty.',
+    categories: ['metric'],
+  },
+  {
+    file: 'functions.md',
+    title: 'Functions and variables',
+    intro:
+      'This page lists the built-in functions, and the variables that bodies can use. A *function of results* takes the metrics of an experiment, for example to average them over seeds; `syncline list` calls this category `fold`. Entries "of methods" belong to the [bodies of optimizers and related components](methods.md). Entries "of algorithms" read a network or draw random numbers for a topology or a collective algorithm.',
+    categories: ['function', 'fold', 'variable'],
+  },
+  {
+    file: 'statements.md',
+    title: 'Measures, keywords and types',
+    intro:
+      'This page lists the `measure` lines, the keywords and the parameter types of the language. [The Syncline language](language.md) shows how they fit together.',
+    categories: ['measure', 'keyword', 'type'],
+  },
 ];
 
 /** Metrics that are kinds have their own page; those of problems and optimizers share one. */

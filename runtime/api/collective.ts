@@ -106,7 +106,7 @@ export const COLLECTIVES = {
     word: 'sendrecv',
     name: 'send and receive',
     summary:
-      'Runs a send and receive: every rank sends its buffer to the next rank, as in pipeline parallelism. With a list of (source, destination, size), it runs a gather, a scatter or single sends.',
+      'Runs a send and receive: every rank sends its buffer to the next rank, as in pipeline parallelism. With a list of (source, destination, size) tuples in place of the message size, it sends exactly these messages, for example for a gather or a scatter.',
     result: 'Each rank sends its buffer to the next rank',
     program: 'sendrecv_perf',
     madeBy: 'successors',

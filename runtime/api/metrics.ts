@@ -60,7 +60,7 @@ export const ALLREDUCE_METRICS = [
     unit: '',
     range: { min: 0 },
     combine: 'first',
-    doc: 'Number of steps in one of the two phases of the schedule.',
+    doc: 'Number of communication steps in one of the two phases of an all-reduce, which are the reduction and the distribution of the sums.',
   },
   {
     name: 'meanLinkUtilization',
@@ -129,7 +129,7 @@ export const SLOWDOWN_METRIC = {
   unit: '',
   range: { min: 0 },
   better: 'lower',
-  doc: 'Time of the first job while the other jobs run, divided by its time alone with the same hashes and link faults.',
+  doc: 'Time of the main collective while the collectives of the `beside` lines run, divided by its time alone. Both times use the same routing hashes and link faults.',
 } as const satisfies MetricInfo;
 
 /** Metrics of the network itself. Results have them if the experiment reads them. */
@@ -139,7 +139,7 @@ export const HARDWARE_METRICS = [
     unit: '',
     range: { min: 0 },
     isOfNetwork: true,
-    doc: 'Number of switches in the whole network, including those inside nodes. The striped NVSwitches of a node count as one.',
+    doc: 'Number of switches in the whole network, including those inside nodes. The NVSwitches of a node, which share its traffic, count as one switch.',
   },
   {
     name: 'cables',
@@ -161,7 +161,7 @@ export const HARDWARE_METRICS = [
     range: { min: 0 },
     better: 'higher',
     isOfNetwork: true,
-    doc: 'The least bandwidth from one half of the ranks of the whole network to the other, in one direction; switches may be on either side. It is the narrowest cut that a search finds. Unless `bisectionLowerBound` proves it exact, tables mark it with ≤, and columns that depend on it with ≤, ≥ or ≈. A claim must hold at both bounds; a search uses the upper one. CSV and JSON have both metrics as numbers.',
+    doc: 'The least bandwidth from one half of the ranks of the whole network to the other, in one direction; switches may be on either side. The value is the narrowest cut that a heuristic finds, so it is an upper bound; it is exact if it equals `bisectionLowerBound`. Otherwise, tables mark it with ≤, and columns that depend on it with ≤, ≥ or ≈. A claim must then hold for both bounds, while a `search` uses the upper bound. CSV and JSON files contain both bounds as plain numbers.',
   },
   {
     name: 'bisectionLowerBound',
@@ -169,6 +169,6 @@ export const HARDWARE_METRICS = [
     range: { min: 0 },
     better: 'higher',
     isOfNetwork: true,
-    doc: 'A proved lower bound on the bisection bandwidth, from all cuts of a small network, or from traffic that the network can carry.',
+    doc: 'A proved lower bound on the bisection bandwidth. For a small network, all cuts are tried. For a larger one, the bound follows from traffic that the network is shown to carry.',
   },
 ] as const satisfies readonly MetricInfo[];

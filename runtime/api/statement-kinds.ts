@@ -26,13 +26,15 @@ export const MEASURE_KINDS = [
   },
   {
     name: 'particles',
-    summary: 'Stores the final iterates of a training run, for charts over `particle`.',
+    summary:
+      'Stores the final iterates of a training run, such as the particles of a sampler. A chart reads their coordinates as `particle[0]`, `particle[1]` and so on.',
     examples: ['particles'],
     params: {},
   },
   {
     name: 'field',
-    summary: 'Stores the density or loss of a problem in the plane, for contours below its particles.',
+    summary:
+      'Stores the density or the loss of a two-dimensional problem on a grid, so that a chart can draw it as contours behind the particles.',
     examples: ['field(points: 64)'],
     params: {
       points: {

@@ -5,21 +5,21 @@ export const FABRIC_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'fabric/engine',
     severity: 'error',
-    when: 'the engine needs one fixed path per message, but messages are split, a link fails, or several jobs run.',
-    why: 'Only the flow model shares links in this way.',
+    when: 'the engine in the `fidelity` line needs one fixed path per message, but the experiment splits messages over several paths, has a link fault, or runs several jobs.',
+    why: 'Only the `flow` engine can simulate these cases.',
     fix: 'Use `fidelity flow`, or remove the `fidelity` line.',
   },
   {
     code: 'fabric/too-large',
     severity: 'error',
-    when: 'a job with routes, placed ranks, link faults or neighbors has too many ranks or flows.',
+    when: 'a collective has too many ranks or flows to be simulated with a `routes` line, `placed` ranks, link faults or a `beside` line.',
     why: 'Closed forms and fast paths assume symmetric routes, so every flow must be simulated.',
     fix: 'Use fewer ranks or queue pairs, or list the messages between leaves with `sendrecv`.',
   },
   {
     code: 'fabric/omitted-algorithm',
     severity: 'warning',
-    when: 'a job with routes, placed ranks, link faults or neighbors is too large for `nccl` to try its rings: more than 44 nodes with 8 NICs each.',
+    when: '`nccl` skips its ring algorithm, because the collective has more than 44 nodes with 8 NICs each, and uses a `routes` line, `placed` ranks, link faults or a `beside` line.',
     why: 'The closed form of rings assumes symmetric routes, and simulating all their messages takes long. The time is too high if rings would win.',
     fix: 'Use fewer nodes, or name the algorithm: `nccl(algorithm: Ring)` or `nccl(algorithm: Tree)`.',
   },
@@ -27,7 +27,7 @@ export const FABRIC_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     code: 'fabric/unsupported',
     severity: 'error',
     when: 'a routing, a link fault or a `beside` line is used where it would have no effect, as in `pretrain`.',
-    why: 'The results would look as if it had been simulated.',
+    why: 'The results would suggest that the setting was simulated, although it was ignored.',
     fix: 'Time the collective in a separate experiment, such as `allreduce 1 GiB`.',
   },
   {
@@ -54,7 +54,7 @@ export const FABRIC_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'topology/ignored-time',
     severity: 'warning',
-    when: 'a `weakLink` has `after`, but is not the outermost topology of a `train` line.',
+    when: 'a `weakLink` has the argument `after`, which delays its slowdown, but it is wrapped in another topology or is not used in a `train` line.',
     why: 'Its link only changes between the steps of a training run. A single collective uses the network as it is at 0 s.',
     fix: 'Use `linkFault`, whose cable changes during a collective.',
   },

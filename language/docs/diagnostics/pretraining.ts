@@ -35,7 +35,7 @@ export const PRETRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'pretrain/no-law',
     severity: 'warning',
-    when: 'a plan is compared at the same loss, but no scaling law predicts the tokens that it needs.',
+    when: 'a `pretrain` line asks for a given loss, as with `at batch`, but no scaling law predicts how many tokens its settings need to reach that loss.',
     why: 'Scaling laws only cover settings that were measured. The result has a step time, but no tokens, days or cost.',
     fix: 'Use settings that the scaling law covers, or remove `at batch` to treat all tokens as equally useful.',
   },
@@ -57,13 +57,13 @@ export const PRETRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     code: 'pretrain/law',
     severity: 'error',
     when: 'a scaling law of the wrong type is used.',
-    why: 'Each scaling law describes the optimizer, the batch size or the loss.',
+    why: 'There are three types of scaling laws: for the effect of the optimizer, for the effect of the batch size, and for the loss. One cannot stand in for another.',
     fix: 'Use a scaling law of the expected type; `syncline list scaling` lists them all.',
   },
   {
     code: 'pretrain/loss',
     severity: 'error',
-    when: 'an `at batch`, `until loss` or `calibrate loss` clause is written with a different word, or a line that it requires is missing.',
+    when: 'a clause `at batch`, `until loss` or `calibrate loss` has another word in place of `batch` or `loss`, or lacks a line that it needs. For example, `until loss` needs a `calibrate loss` line.',
     why: 'The loss depends on the data, the tokenizer and the recipe, so it can only be predicted from your own runs.',
     fix: 'Write `until loss <= 2.6` together with `calibrate loss to fromCsv("./runs.csv")`.',
   },
@@ -79,9 +79,9 @@ export const PRETRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     severity: 'error',
     when: "the tensors of a rank plus the framework's overhead need more memory than the GPU has.",
     why:
-      'Training would stop with an out-of-memory (OOM) error. Within 5 % of the capacity, memory is ' +
-      'tight and the step may run. This is only a warning unless the tensors alone exceed the capacity ' +
-      'by 15 %, because frameworks save memory in ways that are not modelled.',
+      'Training would stop with an out-of-memory (OOM) error. If the need is within 5 % of the capacity, the step ' +
+      'may still run. Frameworks also save memory in ways that are not modelled. So this is an error only if ' +
+      'the tensors alone exceed the capacity by 15 %, and a warning otherwise.',
     fix: 'Apply the changes that the hint names; a quick fix does this.',
   },
   {

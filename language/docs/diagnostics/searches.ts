@@ -12,7 +12,7 @@ export const SEARCH_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'search/nothing',
     severity: 'error',
-    when: 'an experiment without a `search` line has a goal with a budget, a second goal, or a goal and no `vary` line.',
+    when: 'a goal (`minimize` or `maximize`) needs a `search` line that the experiment lacks: the goal has a budget, is the second goal, or has no `vary` line to choose from.',
     why: 'A sweep runs all its points, and ranks them by one goal.',
     fix: 'Write `search` instead of `vary` for the settings to choose, or keep one goal without a budget.',
   },
@@ -33,7 +33,7 @@ export const SEARCH_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'search/fixed-goal',
     severity: 'warning',
-    when: 'the goals read no result, or only the `steps` of runs with a fixed length. A search with `until` is not marked, because only runs that meet the condition count.',
+    when: 'the `minimize` and `maximize` lines read no result of the runs, or only the `steps` of runs with a fixed length. A search with `until` is not marked, because only runs that meet the condition count.',
     why: 'The runs then have no influence on which point is the best.',
     fix: 'Use a metric of the runs, or end them with `until`.',
   },

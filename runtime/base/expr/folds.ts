@@ -42,22 +42,25 @@ export const QUANTILE_PARAM: FunctionParam = {
 };
 
 const DISPLAY_FUNCTIONS: Readonly<Record<Display, readonly [name: string, shown: string]>> = {
-  percent: ['asPercent', 'as a percentage, so 0.76 is `76 %`'],
-  dollars: ['asDollars', 'with a dollar sign'],
-  number: ['asNumber', 'as a plain number, even if its name would give a `measure` a percent or dollar sign'],
+  percent: ['asPercent', 'as a percentage, so that 0.76 is shown as `76 %`'],
+  dollars: ['asDollars', 'with a dollar sign, so that 0.76 is shown as `$0.76`'],
+  number: [
+    'asNumber',
+    'as a plain number, even for a `measure` whose name, such as `idleShare`, would select a percent or dollar sign',
+  ],
 };
 
 export const FOLDS: readonly FoldInfo[] = [
   {
     name: 'mean',
-    doc: 'The mean. A metric without a function is already the mean over the repeats.',
+    doc: 'The mean of a result. In a claim or a chart, a plain metric such as `loss` already stands for its mean over the seeds.',
     over: 'both',
     gives: 'same',
     apply: sampleMean,
   },
   {
     name: 'median',
-    doc: 'The median.',
+    doc: 'The median of a result.',
     over: 'both',
     gives: 'same',
     apply: (values) => median([...values]),
@@ -65,7 +68,7 @@ export const FOLDS: readonly FoldInfo[] = [
   {
     name: 'std',
     needsSeveral: true,
-    doc: 'The sample standard deviation (n - 1); 0 for a single value.',
+    doc: 'The sample standard deviation of a result, with the divisor n - 1. It is 0 for a single value.',
     over: 'both',
     gives: 'same',
     apply: standardDeviation,
@@ -88,7 +91,7 @@ export const FOLDS: readonly FoldInfo[] = [
   },
   {
     name: 'min',
-    doc: 'The smallest value over an axis: `min(error, over: lr)`. If lower is better, points that diverged or missed their target are left out. `over: step` gives the smallest value during a run, at the steps of `measure trace` and the last one, or else at every step.',
+    doc: 'The smallest value over an axis: `min(error, over: lr)`. If lower is better, points that diverged or missed their target are left out. `over: step` gives the smallest value during a run. With `measure trace`, it reads the recorded steps and the last step; without a trace, it reads every step.',
     over: 'axis',
     gives: 'same',
     apply: (values) => min([...values]),
@@ -102,7 +105,7 @@ export const FOLDS: readonly FoldInfo[] = [
   },
   {
     name: 'argmin',
-    doc: 'The value of the axis at which the metric is smallest: `argmin(error, over: momentum)`. Points without a value are left out if a run diverged or missed its target. Of tied values of the axis, it is the smallest.',
+    doc: 'The value of the axis at which the metric is smallest: `argmin(error, over: momentum)`. It skips points that have no value because a run diverged or missed its target. In a tie, it returns the smallest of the tied axis values.',
     over: 'axis',
     gives: 'axis',
     apply: (values, places) => placeOf(min([...values]), values, places),
@@ -128,7 +131,7 @@ export const FOLDS: readonly FoldInfo[] = [
   },
   {
     name: 'stepsTo',
-    doc: 'The first step at which a condition holds; the start is step 0: `stepsTo(loss <= 1e-3)`. No value if it never holds.',
+    doc: 'The first step at which a condition holds, as in `stepsTo(loss <= 1e-3)`. The start of the run is step 0. No value if the condition never holds.',
     over: 'steps',
     gives: 'number',
     apply: () => Number.NaN,
@@ -139,7 +142,7 @@ export const FOLDS: readonly FoldInfo[] = [
   ...DIRECTIONS.map(
     (better): FoldInfo => ({
       name: `${better}IsBetter`,
-      doc: `The value itself, marked so that ${better} values win in tables, sentences and \`${better === 'lower' ? 'min' : 'max'}\` over an axis: \`let score = ${better}IsBetter(a - b)\`. It can also enclose the value of a \`measure\` line in a body.`,
+      doc: `Declares that ${better} values of a formula are better, as in \`let score = ${better}IsBetter(a - b)\`. Tables and answers use this to name the winner, and \`${better === 'lower' ? 'min' : 'max'}\` over an axis then skips points that diverged. You can also wrap it around the formula of a \`measure\` line in a body.`,
       over: 'nothing',
       better,
       gives: 'same',
@@ -150,7 +153,7 @@ export const FOLDS: readonly FoldInfo[] = [
     const [name, shown] = DISPLAY_FUNCTIONS[display];
     return {
       name,
-      doc: `The value itself, shown ${shown}. It encloses the whole value of a column or of a \`measure\` line in a body: \`let part = ${name}(a / b)\`. Claims and exported data use the plain value.`,
+      doc: `Displays a value ${shown}. Wrap it around the entire formula of a column, as in \`let part = ${name}(a / b)\`, or of a \`measure\` line in a body. Claims and exported data use the plain number.`,
       over: 'nothing',
       display,
       gives: 'same',

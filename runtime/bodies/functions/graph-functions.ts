@@ -85,7 +85,7 @@ export const GRAPH_FUNCTIONS: readonly NetworkFunction[] = [
     name: 'bandwidth',
     params: [...ENDS, OF],
     gives: 'bandwidth',
-    doc: 'The bandwidth of a link, or the lowest along `shortestPath`. Of parallel links, the fastest counts.',
+    doc: 'The bandwidth of the link from `source` to `target`; of the fastest one if there are several. Without a direct link, it is the lowest bandwidth along `shortestPath`.',
     on: (graph) => (source: number, target: number) =>
       Math.min(...linksOnPath(graph, source, target).map((link) => speedOf(graph, link))),
   },
@@ -93,7 +93,7 @@ export const GRAPH_FUNCTIONS: readonly NetworkFunction[] = [
     name: 'latency',
     params: [...ENDS, OF],
     gives: 'time',
-    doc: 'The latency of a link, or the sum along `shortestPath`.',
+    doc: 'The latency of the link from `source` to `target`. Without a direct link, it is the sum of the latencies along `shortestPath`.',
     on: (graph) => (source: number, target: number) =>
       linksOnPath(graph, source, target).reduce((sum, link) => sum + graph.network.latency[link], 0),
   },

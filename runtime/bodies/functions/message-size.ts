@@ -9,7 +9,7 @@ import { bodyOfDescriptor, descriptorOf } from '../kind-of-value.ts';
 /** Plans store it as a call, so that a variable can have the same name. */
 export const MESSAGE_SIZE = {
   name: 'messageSize',
-  doc: 'The size of the collective, as in its experiment or `run` statement; in training, the size of each message. Checks and views without a size assume 1 MiB.',
+  doc: 'The message size of the collective, as given in the experiment or in a `run` statement. In a training, it is the size of each message. If no size is known, as in a check of the algorithm alone, it is 1 MiB.',
 };
 
 /** No parameter can have this name. */

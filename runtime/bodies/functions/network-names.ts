@@ -25,7 +25,7 @@ export const NETWORK_NAMES: readonly NetworkName[] = [
   {
     name: 'dims',
     type: 'numbers',
-    doc: 'Dimensions of the grid of ranks, slowest first; `[n]` if the network is not a grid.',
+    doc: 'Side lengths of the grid of ranks, in row-major order (the last coordinate varies fastest); `[n]` if the network is not a grid.',
     of: ({ shape }) => shape.grid?.dims ?? [shape.nRanks],
   },
   {
@@ -92,7 +92,7 @@ export const RANK_FUNCTIONS: readonly NetworkFunction[] = [
     name: 'coordinates',
     params: [RANK, OF],
     gives: 'numbers',
-    doc: 'The grid coordinates of a rank, slowest dimension first; `[rank]` if there is no grid.',
+    doc: 'The grid coordinates of a rank, in row-major order (the last coordinate varies fastest); `[rank]` if the network is not a grid.',
     on: ({ network }) => {
       const { placeOf, shape } = placesOf(network);
       const dims = shape.grid?.dims ?? [shape.nRanks];
@@ -109,7 +109,14 @@ export const RANK_FUNCTIONS: readonly NetworkFunction[] = [
   },
   {
     name: 'rankAt',
-    params: [{ name: 'coordinates', takes: 'numbers', doc: 'One integer for each item of `dims`, slowest first.' }, OF],
+    params: [
+      {
+        name: 'coordinates',
+        takes: 'numbers',
+        doc: 'One integer for each dimension of the grid, in the order of `dims`.',
+      },
+      OF,
+    ],
     gives: 'number',
     doc: 'The rank at the given grid coordinates; coordinates beyond a side wrap around.',
     on: ({ network }) => {

@@ -18,8 +18,8 @@ are sent, in \`units ceil(ceil(p / units) / n)\` cycles for p parameters, and al
 **Assumes** that memory is never a bottleneck.
 
 **Validated** against the cycles that the authors of MultiTree and TTO published for one sample on 32 x 32 cells: when the gradient of a
-layer is ready, for six networks. All are within 0.2 %, AlphaGoZero's last at 1,249,205 cycles against 1,248,766; the difference is up to 64
-cycles per matrix multiplication for filling and emptying the array. Summing gradients and updating parameters take exactly the published cycles.`,
+layer is ready, for six networks. All are within 0.2 %, AlphaGoZero's last at 1,249,205 cycles against 1,248,766; the two models count the cycles
+that fill and empty the array differently, by up to 64 cycles per matrix multiplication. Summing gradients and updating parameters take exactly the published cycles.`,
   cites: [
     {
       authors: 'A. Samajdar, J. M. Joseph, Y. Zhu, P. Whatmough, M. Mattina, T. Krishna',

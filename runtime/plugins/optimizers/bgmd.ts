@@ -166,19 +166,19 @@ optimizer blockMedianOwn(lr: positive, share: fraction = 0.1, aggregator: aggreg
   ],
   metrics: [
     STEP_BOUND_METRIC,
-    { name: 'blockSize', unit: '', doc: 'Number k of coordinates in the block.' },
+    { name: 'blockSize', unit: '', doc: 'Number of coordinates that are selected and aggregated in each step.' },
     {
       name: 'residual',
       unit: '',
       fold: 'last',
-      doc: 'Fraction of the squared norm of the gradient matrix, including the memory, that lies outside the last block; 0 before the first step.',
+      doc: 'Fraction of the squared norm of all gradients, including the error memory, that lies in the coordinates that the last step did not select; 0 before the first step.',
     },
     { ...UNFINISHED_METRIC, fold: 'last' },
     {
       name: 'memoryNorm',
       unit: '',
       fold: 'last',
-      doc: 'Euclidean norm of the memory, which is already multiplied by the step size; with `memory: own`, of all workers together.',
+      doc: 'Euclidean norm of the error memory, which holds the coordinates that were not selected and is already multiplied by the step size; with `memory: own`, of all workers together.',
     },
   ],
   check: ({ momentum }) => checkMomentum(momentum),

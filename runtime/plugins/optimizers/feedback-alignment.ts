@@ -121,7 +121,7 @@ optimizer outerDecay(lr: positive, decay: real = 0, decaySteps: count = 0) {
     {
       name: 'errorFactor',
       unit: '',
-      doc: 'Upper bound, as recalled, on the factor by which the norm of the training errors shrinks per step in a wide network: `1 - lr gamma / 4`, where gamma is the smallest eigenvalue of the kernel matrix of the hidden layer. No value if the kernel is not known.',
+      doc: 'Upper bound (not checked against the text of the paper) on the factor by which the norm of the training errors shrinks per step in a wide network: `1 - lr gamma / 4`, where gamma is the smallest eigenvalue of the kernel matrix of the hidden layer. No value if the kernel is not known.',
     },
     {
       name: 'alignment',

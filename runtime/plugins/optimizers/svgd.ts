@@ -156,7 +156,7 @@ optimizer steinImages(lr: positive, bandwidth: positive, group: group = trivial)
       name: 'kernelWidth',
       unit: '',
       fold: 'last',
-      doc: 'Bandwidth h of the last step, as given or by the median heuristic. No value before the first step.',
+      doc: 'Bandwidth of the kernel in the last step, either as given or as chosen by the median heuristic. No value before the first step.',
     },
   ],
   check: ({ kernel, group }) => checkIgnored(kernel, group),

@@ -49,7 +49,7 @@ narrow circles the mean radius is \`(sum of R^2 + width^2) / (sum of R)\`: 6.708
       name: 'expectedRadius',
       unit: '',
       fold: 'last',
-      doc: 'Mean distance of exact samples from the origin, to compare with.',
+      doc: 'Mean distance of exact samples from the origin. It is the reference value for `meanRadius`.',
     },
     {
       name: 'circleError',

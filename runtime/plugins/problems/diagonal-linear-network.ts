@@ -80,7 +80,7 @@ the sparse weights, without noise they do not.`,
       range: { min: 0 },
       better: 'lower',
       fold: 'last',
-      doc: 'Distance of u^2 - v^2 from the true weights, relative to their norm. No value if the data set does not know them.',
+      doc: 'Distance of the learned linear weights from the true weights, divided by the norm of the true weights. The model trains two vectors u and v, and its linear weights are u^2 - v^2. No value if the true weights of the data set are unknown.',
     },
     {
       name: 'sharpness',

@@ -78,7 +78,7 @@ means over true samples and over particles, as in the authors' program.
       unit: '',
       better: 'lower',
       fold: 'last',
-      doc: 'Cross-entropy of the model on the grid, in nats: the divergence plus the entropy of the density on the grid.',
+      doc: 'Cross-entropy between the target density and the model, evaluated on a grid of points, in nats. It equals the metric `divergence` plus the entropy of the target density.',
     },
     {
       name: 'divergence',
@@ -91,7 +91,7 @@ means over true samples and over particles, as in the authors' program.
       name: 'normalDivergence',
       unit: '',
       fold: 'last',
-      doc: 'The divergence of the normal density with the mean and covariance of the target, to compare with. No value if the grid is too coarse for a covariance.',
+      doc: 'A baseline for `divergence`: its value for a normal density with the mean and covariance of the target. No value if the grid is too coarse for a covariance.',
     },
   ],
   check: ({ of, group }) => checkDensity('energyNetwork', of, group),

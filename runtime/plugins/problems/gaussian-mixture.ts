@@ -69,7 +69,7 @@ trapezoidal rule within 1e-6. With good particles, \`logDensity\` is close to it
       range: { min: 0, max: 1 },
       better: 'lower',
       fold: 'last',
-      doc: 'Total variation distance between the fractions of particles at each Gaussian and the weights: 0 if they match, towards 1 if modes are missed.',
+      doc: 'Total variation distance between the fractions of particles at each Gaussian and the mixture weights: 0 if they match, towards 1 if modes are missed.',
     },
     { name: 'meanRadius', unit: '', fold: 'last', doc: 'Mean distance of the particles from the origin.' },
   ],

@@ -104,7 +104,7 @@ constant, so the metrics still describe f. Use unequal workers to test a method:
       range: { min: 0 },
       better: 'lower',
       fold: 'last',
-      doc: 'Expected loss, half the sum of hi xi^2, without noise.',
+      doc: 'The loss without noise, `1/2 (h1 x1^2 + ... + hd xd^2)`, where the x are the weights and the h are the curvatures.',
     },
     {
       name: 'distance',

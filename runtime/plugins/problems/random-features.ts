@@ -131,7 +131,7 @@ samples still have the density q.
       range: { min: 0 },
       better: 'lower',
       fold: 'last',
-      doc: 'Fraction of the samples where the function has the wrong sign; times 1 - 2 flips, it is the excess error above the label noise. No value in a regression.',
+      doc: 'Fraction of the samples for which the learned function has the wrong sign. Multiplied by `1 - 2 * flips`, where `flips` is the probability of a wrong label, it gives the error in excess of the label noise. No value in a regression.',
     },
     {
       name: 'rmse',

@@ -89,13 +89,13 @@ error within 8 % of the formula at h = 0.001 and the same for momentum 0, 0.5 an
       range: { min: 0 },
       better: 'lower',
       fold: 'last',
-      doc: 'Sum of vi^2 over all coordinates except the first, not divided by the length of v: about the squared sine of the angle to the solution.',
+      doc: 'Sum of the squared coordinates of the iterate, except the first. The solution is the first coordinate axis, so for an iterate of length 1 this is the squared sine of its angle to the solution.',
     },
     {
       name: 'alignment',
       unit: '',
       fold: 'last',
-      doc: 'Cosine of the angle to the solution, `|v1| / |v|`: 1 at the solution, 0 at every saddle.',
+      doc: 'Cosine of the angle between the iterate v and the solution, `|v1| / |v|`. It is 1 at the solution, and 0 at every other eigenvector.',
     },
     {
       name: 'radialError',
@@ -103,7 +103,7 @@ error within 8 % of the formula at h = 0.001 and the same for momentum 0, 0.5 an
       range: { min: 0 },
       better: 'lower',
       fold: 'last',
-      doc: 'Distance of v from the unit sphere, `| |v| - 1 |`. It is the first metric to grow if a delay is too long.',
+      doc: 'Distance of the iterate v from the unit sphere, `| |v| - 1 |`. It is the first metric to grow if gradients are too stale.',
     },
     {
       name: 'odeError',
@@ -111,7 +111,7 @@ error within 8 % of the formula at h = 0.001 and the same for momentum 0, 0.5 an
       range: { min: 0 },
       better: 'lower',
       fold: 'max',
-      doc: 'Largest distance, over all steps, to the solution of the differential equation that starts at the same point. Not useful after a start at a saddle, because that solution stays there.',
+      doc: 'Largest distance, over all steps, between the iterate and the exact gradient flow (the limit of small steps) from the same starting point. Not useful after a start at a saddle, because the flow stays there.',
     },
   ],
   check: (values) => [...checkSpectrum(values.eigenvalues), ...checkStart(values)],

@@ -49,14 +49,20 @@ label noise of standard deviation sigma, it decays by the factor \`exp(-lr^2 sig
       range: { min: 0 },
       better: 'lower',
       fold: 'last',
-      doc: 'Half the squared residual, with the true label.',
+      doc: 'Half the squared difference between the product of the two weights and the target, without label noise.',
     },
-    { name: 'sharpness', unit: '', better: 'lower', fold: 'last', doc: 'Trace of the Hessian, u^2 + v^2.' },
+    {
+      name: 'sharpness',
+      unit: '',
+      better: 'lower',
+      fold: 'last',
+      doc: 'Trace of the Hessian of the loss. It equals u^2 + v^2, where u and v are the two weights, whose product is fitted to the target.',
+    },
     {
       name: 'imbalance',
       unit: '',
       fold: 'last',
-      doc: 'The difference u^2 - v^2; 0 at the flattest minimum.',
+      doc: 'The difference u^2 - v^2, where u and v are the two weights, whose product is fitted to the target. It is 0 at the flattest minimum.',
     },
   ],
   unused: (_, { optimizer, altersMessages }) =>

@@ -57,7 +57,7 @@ export function scheduled(lr: number, { descriptor, values }: BoundKind<Schedule
 export const STEP_BOUND_METRIC = {
   name: 'stepBound',
   unit: '',
-  doc: 'Largest stable step size for these settings on this problem, for the expected gradient: at or above this step size, the run diverges. Noise that grows with the iterate can need smaller steps. It includes a constant staleness. No value if the limit is not known: for an unknown curvature, varying staleness, compression, attacks, robust aggregators, or unequal workers whose gradients are not all averaged in each step.',
+  doc: 'Stability limit of the learning rate for this optimizer and problem: at or above it, the run diverges even without gradient noise. Noise that grows with the weights can require a smaller rate. The limit takes a constant gradient staleness into account. No value if the limit is not known: for an unknown curvature, varying staleness, compression, attacks, robust aggregators, or unequal workers whose gradients are not all averaged in each step.',
 } as const;
 
 /** Rejects a momentum of 1, which never forgets and is within the range of a fraction. */

@@ -52,7 +52,7 @@ const SENDER: Word = {
   name: 'sender',
   describes: 'origin',
   needsSingleSender: true,
-  doc: 'The worker that computed `gradient`, or that started the meeting. It is 0 if `gradient` is the mean of several workers.',
+  doc: 'The worker that computed `gradient`. In a body that calls `partner`, it is the worker that started the pairwise exchange. It is 0 if `gradient` is the mean of several workers.',
   start:
     ({ host }) =>
     () =>
@@ -89,7 +89,7 @@ interface PairRoute extends Pick<Route, 'channel'> {
 const PARTNER: Word = {
   name: 'partner',
   isPairwise: true,
-  doc: 'The value that the other worker has in a pairwise exchange (a meeting): one message each way, with the compressor and attack of the workers. A body that calls it has no common steps; it runs on two neighbors whenever they meet.',
+  doc: 'The value of `v` on the other worker of a pairwise exchange, which is called a meeting. One message goes each way, and the compressor and the attack of the workers apply. A body that calls `partner` does not run on all workers in step, but on two neighbors whenever they meet.',
   params: [SENT_PARAM],
   shape: forwardedShape,
   gives: 'same',
@@ -151,7 +151,7 @@ export const MEETING_WORDS: readonly Word[] = [
     ...NAME,
     name: 'meetingTime',
     describes: 'meeting',
-    doc: 'The time of this meeting. In a body that reads `gradient`, it is the simulated time in seconds; otherwise it is `flowTime`, which advances by 1 per meeting on average.',
+    doc: 'The time of the current pairwise exchange (meeting) of a body that calls `partner`. In a body that reads `gradient`, it is the simulated time in seconds; otherwise it is `flowTime`, which advances by 1 per meeting on average.',
     start: ({ host }) => {
       const meeting = meetingOf(host);
       return () => meeting.time;
@@ -161,7 +161,7 @@ export const MEETING_WORDS: readonly Word[] = [
     ...NAME,
     name: 'senderStep',
     describes: 'meeting',
-    doc: 'The number of meetings that `sender` has started before this one.',
+    doc: 'The number of pairwise exchanges (see `partner`) that the worker `sender` has started before the current one.',
     start: ({ host }) => {
       const meeting = meetingOf(host);
       return () => meeting.senderStep;

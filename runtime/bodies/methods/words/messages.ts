@@ -24,7 +24,7 @@ const SENDS: Pick<Word, 'gives' | 'in' | 'keepsState' | 'time' | 'memory'> = {
 export const AVERAGE: Word = {
   ...SENDS,
   name: 'average',
-  doc: 'The mean over the workers, by an all-reduce. Their compressor, attack and aggregator apply to a vector, but not to a number.',
+  doc: 'The mean over the workers, by an all-reduce. If the workers have a compressor, an attack or an aggregator, these apply when `v` is a vector, but not when it is a number.',
   params: [
     SENT_PARAM,
     {
@@ -38,7 +38,7 @@ export const AVERAGE: Word = {
       takes: 'real',
       default: 1,
       min: 0,
-      doc: "This worker's weight. With 0 it sends nothing, and downloads the mean if it later computes with it. An aggregator without a weighted form treats all senders equally.",
+      doc: "This worker's weight. A worker with weight 0 sends nothing, and downloads the mean only when it needs it. An aggregator that does not support weights treats all senders equally.",
     },
     {
       name: 'delay',
@@ -46,7 +46,12 @@ export const AVERAGE: Word = {
       default: 0,
       doc: 'With 1, no worker waits, and the call returns the mean of its previous call, or 0 at first. Larger values return older means.',
     },
-    { name: 'group', takes: 'real', default: 0, doc: 'A key: the mean is among the workers with the same key.' },
+    {
+      name: 'group',
+      takes: 'real',
+      default: 0,
+      doc: 'A group number. Each worker gets the mean over the workers that pass the same number.',
+    },
     {
       name: 'only',
       takes: 'value',
@@ -58,7 +63,7 @@ export const AVERAGE: Word = {
       name: 'deadline',
       takes: 'time',
       default: 0,
-      doc: 'Excludes the workers that arrive more than this time after the first; 0 s waits for all. With `parameterServer`, their uploads must arrive.',
+      doc: 'Excludes the workers that arrive more than this time after the first; 0 s waits for all. With `parameterServer`, a worker arrives when its upload has reached the server.',
     },
   ],
   sends: 'average',
@@ -142,7 +147,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
     recipients: 'to each neighbour',
     aggregates: true,
     isBidirectional: true,
-    doc: 'The weighted mean of this worker and its neighbours on the network, W v, with Metropolis weights. It sends a message over every link. On one-way links, use `push`.',
+    doc: 'One gossip step: the weighted mean of `v` over this worker and its neighbours on the network, with Metropolis weights. It sends a message over every link. On one-way links, use `push`.',
     params: [SENT_PARAM],
     sends: 'neighbours',
     place: () => 'own',
@@ -212,7 +217,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
     isPointToPoint: true,
     shape: forwardedShape,
     check: ([, from]: unknown[], nWorkers) => checkIndex(nWorkers, from, 'a worker'),
-    doc: 'The value that the worker `from` has. Each worker gets one message, over the path between the two, or none from itself. A compressed vector stays compressed if it is sent on.',
+    doc: 'The value of `v` on the worker `from`. It arrives as one message over the network; nothing is sent if a worker names itself. A compressed vector stays compressed if it is sent on.',
     params: [
       SENT_PARAM,
       { name: 'from', takes: 'count', isUsuallyNamed: true, doc: 'The index of the sender, below `workers`.' },
@@ -238,7 +243,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
   {
     ...SENDS,
     name: 'gather',
-    doc: 'The values of all workers, by an all-gather, with their compressor and attack for a vector. Arithmetic applies to each of them, and `over: workers` or an aggregator combines them.',
+    doc: 'The values of `v` on all workers, collected by an all-gather. For a vector, the compressor and the attack of the workers apply. Arithmetic on the result applies to each value separately. To combine the values, use an aggregator or `over: workers`, as in `median(gather(g), over: workers)`.',
     params: [SENT_PARAM],
     sends: 'gather',
     givesGathered: true,

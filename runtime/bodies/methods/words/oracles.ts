@@ -86,7 +86,12 @@ const derivative = (
 });
 
 export const ENERGY_WORDS: readonly Word[] = [
-  drawing('targetSamples', 'New samples of the density that is learned, one in each column.', 'true samples', 'draw'),
+  drawing(
+    'targetSamples',
+    'New samples of the target density that an energy-based model learns, as a matrix with one sample in each column.',
+    'true samples',
+    'draw',
+  ),
   drawing('initialSamples', 'New starting points for a sampler, one in each column.', 'sampler start', 'startPoint'),
   derivative(
     'modelScore',
@@ -144,18 +149,18 @@ const pointsOf = ({ side, dims, density }: GridOracle): Float64Array =>
 export const GRID_WORDS: readonly Word[] = [
   ofGrid(
     'gridPoints',
-    'The integer coordinates of the points of the grid, one point in each row. `x` has the value of the learned function at each of them.',
+    'The integer coordinates of the grid on which the problem `randomFeatures` learns a function, one point in each row. `x` has the value of the learned function at each of them.',
     pointsOf,
     (dims) => dims,
   ),
   ofGrid(
     'kernelSpectrum',
-    'The eigenvalues of the kernel, one for each frequency. The frequencies are `gridPoints` divided by the side of the grid.',
+    'The eigenvalues of the kernel of the problem `randomFeatures`, one for each frequency. The frequencies are `gridPoints` divided by the side of the grid.',
     ({ spectrum }) => spectrum,
   ),
   ofGrid(
     'inputDensity',
-    'The fraction of the samples at each point of the grid, as far as the learner knows it.',
+    'The fraction of the samples at each grid point of the problem `randomFeatures`, as far as the optimizer knows it.',
     ({ density }) => density,
   ),
 ];

@@ -39,7 +39,7 @@ function constantWords(
     {
       ...common,
       name: `${name}Of`,
-      doc: `The \`${name}\` on the samples of one worker. It sends nothing.`,
+      doc: `The value of the variable \`${name}\` for the samples of one worker only. Reading it costs no communication.`,
       params: [WORKER_PARAM],
       check: ([worker]: unknown[], nWorkers) => checkIndex(nWorkers, worker, 'a worker'),
     },
@@ -49,7 +49,7 @@ function constantWords(
 export const SMOOTHNESS_WORDS: readonly Word[] = [
   ...constantWords(
     'smoothness',
-    'The smoothness constant L of the loss on all samples. For a written loss, it is the largest curvature where all weights are 0; the run fails if a numerical test finds a larger one elsewhere.',
+    'The smoothness constant L of the loss on all samples. For a problem with a body, it is the largest curvature at the point where all weights are 0. The run fails if a numerical test finds a larger curvature elsewhere.',
     ofLoss,
   ),
   {

@@ -21,7 +21,7 @@ export const FEATURE_METRICS: readonly ProblemMetric[] = [
     name: 'degreesOfFreedom',
     unit: '',
     fold: 'last',
-    doc: 'The sum of a / (a + epsilon) over the eigenvalues a of the covariance: the smallest useful number of features.',
+    doc: 'Effective dimension of the kernel on the data, which is the smallest useful number of features. It is the sum of a / (a + `epsilon`) over the eigenvalues a of the covariance.',
   },
   {
     name: 'largestLeverage',

@@ -12,7 +12,7 @@ import { fastestMode, hasExactGradients } from '../../../training/index.ts';
 export const CONTRACTION_METRIC = {
   name: 'contraction',
   unit: '',
-  doc: 'Asymptotic factor by which the distance to the solution changes per step, for the slowest linear mode of the expected field: below 1, the run converges. No value if the modes are not known.',
+  doc: 'Asymptotic factor by which the distance to the solution changes per step, without gradient noise and in the direction that converges most slowly: below 1, the run converges. No value if the modes are not known.',
 } as const;
 
 /** The factor by which a step changes a mode in the long run. */

@@ -44,7 +44,7 @@ export const EDGE_CLOCK_METRICS = [
   {
     name: 'largestResistance',
     unit: '',
-    doc: 'Largest effective resistance between the ends of an edge, with the rates of the edges as conductances; at least n - 1, and exactly n - 1 if all edges are equivalent. No value beyond 512 workers.',
+    doc: 'Largest effective resistance between the ends of an edge, with the rates of the edges as conductances; with n workers, it is at least n - 1, and exactly n - 1 if all edges are equivalent. No value beyond 512 workers.',
   },
   {
     name: 'meanResistance',
