@@ -19,7 +19,7 @@ export const FABRIC_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'fabric/omitted-algorithm',
     severity: 'warning',
-    when: '`nccl` skips its ring algorithm, because the collective has more than 44 nodes with 8 NICs each, and uses a `routes` line, `placed` ranks, link faults or a `beside` line.',
+    when: 'the algorithm `nccl` does not try its rings, because the collective has more than 44 nodes with 8 NICs each, and uses a `routes` line, `placed` ranks, link faults or a `beside` line.',
     why: 'The closed form of rings assumes symmetric routes, and simulating all their messages takes long. The time is too high if rings would win.',
     fix: 'Use fewer nodes, or name the algorithm: `nccl(algorithm: Ring)` or `nccl(algorithm: Tree)`.',
   },
