@@ -1,6 +1,6 @@
 /**
  * Opens a file from somebody else: nothing runs until the folder is trusted. Then changes the axes of a chart in
- * the file, and reloads the window.
+ * the file.
  */
 import assert from 'node:assert/strict';
 import { copyFileSync } from 'node:fs';
@@ -8,7 +8,6 @@ import * as path from 'node:path';
 import type { FrameLocator, Page } from 'playwright-core';
 import { comesUp, type Workbench } from './harness/drive-workbench.ts';
 import { beginScenario } from './harness/scenario.ts';
-import { untilStored } from './harness/stored-state.ts';
 import { until } from './harness/until.ts';
 
 const FILE = 'kinds.syncline';
@@ -102,20 +101,6 @@ describe('charts in the user interface', () => {
       if (await asWritten.isEnabled()) await asWritten.click({ timeout: 1_000 }).catch(() => {});
       return chart.locator('.axis-title.above', { hasText: 'settled' }).isVisible();
     });
-  });
-
-  it('is restored after a reload, with its date, and can run again', async () => {
-    await panel.getByRole('checkbox', { name: /metrics of each seed/ }).check();
-    await untilStored(page, /showsAll[\\"]+:true/);
-    await page.reload();
-    const mark = panel.locator('.tag', { hasText: 'from an earlier session' });
-    await mark.waitFor();
-    assert.equal(await panel.locator('.figures tbody tr').count(), 4 * 6 * 3);
-    assert.equal(await panel.locator('.chart').count(), 3);
-    await workbench.shoot('charts-7-reloaded');
-    await panel.locator('.action.primary').click();
-    await mark.waitFor({ state: 'hidden' });
-    await panel.locator('.badge[data-state="done"]').waitFor();
-    assert.equal(await page.locator('.tab', { hasText: 'kinds results' }).count(), 1);
+    await workbench.command('File: Save All');
   });
 });

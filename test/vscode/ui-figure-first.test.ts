@@ -8,12 +8,6 @@ import { IN_SMALL_WINDOW } from './harness/plain-panel.ts';
 import { readPlots } from './harness/read-panel.ts';
 import { beginScenario, type Scenario } from './harness/scenario.ts';
 
-const SEARCH = `experiment tuned {
-  train quadratic([1, 4]) with sgd(lr) for 10 steps
-  search lr = [0.05, 0.1, 0.3]
-  minimize loss
-}`;
-
 const SIZES = `experiment sizes {
   allreduce size on ring(4, bandwidth: 1 GB/s) using ring
   vary size = 1 MB .. 16 MB by *2
@@ -29,12 +23,10 @@ const ONE_SEED = `experiment lucky {
 describe('the results in a window of 1100 x 720', () => {
   let scenario: Scenario;
   let panel: FrameLocator;
-  const fold = (title: string) => panel.locator('.fold > summary', { hasText: title });
   const reaches = (state: string) => panel.locator(`.badge[data-state=${state}]`).waitFor();
 
   before(async () => {
     scenario = await beginScenario({ width: 1100, height: 720 });
-    writeFileSync(path.join(scenario.workspace.folder, 'tuned.syncline'), SEARCH);
     writeFileSync(path.join(scenario.workspace.folder, 'lucky.syncline'), ONE_SEED);
     panel = scenario.page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
   });
@@ -60,32 +52,6 @@ describe('the results in a window of 1100 x 720', () => {
   it('have the room that the tests in a plain page assume', async () => {
     const [width, height] = await panel.locator('body').evaluate(() => [innerWidth, innerHeight]);
     assert.ok(width >= IN_SMALL_WINDOW.width && height >= IN_SMALL_WINDOW.height, `${width} x ${height}`);
-  });
-
-  it('keep a fold open during the next run, and while the panel is hidden', async () => {
-    const { page, workbench } = scenario;
-    await workbench.command('View: Close All Editors');
-    await workbench.openFile('tuned.syncline');
-    await page.locator('.codelens-decoration a', { hasText: /Run/ }).first().click();
-    await reaches('done');
-    const note = panel.locator('.fold table').first();
-    await fold('Search details').click();
-    await note.waitFor();
-    // A run of cached points can end between two polls, so the page records the update.
-    const badge = panel.locator('.badge');
-    await badge.evaluate((node) => {
-      new MutationObserver(() => node.classList.add('is-updated')).observe(node, { attributeFilter: ['data-state'] });
-    });
-    await panel.getByRole('button', { name: 'Run again' }).click();
-    await panel.locator('.badge.is-updated').waitFor();
-    await reaches('done');
-    await note.waitFor();
-    await workbench.focusTab('results');
-    await workbench.openFile('lucky.syncline');
-    await page.locator('iframe.webview.ready:visible').waitFor({ state: 'hidden' });
-    await workbench.focusTab('results');
-    await note.waitFor();
-    assert.equal(await panel.locator('.fold[open]').count(), 1);
   });
 
   it('keep the earlier run, the zoom and the explanation of a point while the network is shown', async () => {

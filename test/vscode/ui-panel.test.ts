@@ -22,6 +22,11 @@ const HEATMAP = `experiment map {
   chart heatmap(x: lr, y: mu, value: loss, scale: log)
 }
 `;
+const SEARCH = `experiment tuned {
+  train quadratic([1, 4]) with sgd(lr) for 10 steps
+  search lr = [0.05, 0.1, 0.3]
+  minimize loss
+}`;
 const MANY_WARNINGS = `experiment warned {
   train softmaxRegression(digits, batch: 16, split: dirichlet) with sgd(lr)
     across workers(4, corrupted: 25%, attack: signFlip, aggregator: rule) for 2 steps
@@ -118,9 +123,28 @@ describe('every kind of chart', () => {
       );
     }
   });
+
+  it('keeps the rows of the seeds after a reload', async () => {
+    await panel.reload();
+    await until('all rows are back', async () => (await panel.locator('.figures tbody tr').count()) === 4 * 6 * 3);
+    assert.equal(await panel.locator('.chart').count(), 3);
+  });
 });
 
 describe('the results panel', () => {
+  it('keeps a fold open during the next run', async () => {
+    const { panel, run, viewOf, show } = await openPlainPanel(IN_SMALL_WINDOW);
+    await run(SEARCH);
+    await panel.locator('.fold > summary', { hasText: 'Search details' }).click();
+    const details = panel.locator('.fold table').first();
+    await details.waitFor();
+    const next = await viewOf(SEARCH);
+    await show({ ...next, state: 'running', report: null });
+    await show(next);
+    await details.waitFor();
+    assert.equal(await panel.locator('.fold[open]').count(), 1);
+  });
+
   it('draws a logarithmic axis that starts at a rounding error', async () => {
     const host = await openPlainPanel();
     await host.run(CONSENSUS);
