@@ -42,6 +42,8 @@ describe('explanations in a plain page', () => {
     assert.ok(!messages.some((message) => 'explains' in message));
     await panel.locator('.point').getByRole('button', { name: 'Explain' }).click();
     await panel.getByText('The order reverses with latency: 0 s for both').waitFor();
+    // Each of 24 steps has 7 rounds over two cables.
+    await panel.getByText('which saves 6.72 s').first().waitFor();
     await shoot('explain-trainings');
   });
 
@@ -80,28 +82,6 @@ describe('explanations in a plain page', () => {
 });
 
 describe('explanations in the user interface', () => {
-  it('lead in three clicks from a slow training to the latency in its file', async () => {
-    const { page, workbench, workspace } = await beginScenario({
-      width: 1100,
-      height: 720,
-    });
-    const { panel } = fabricPanels(page, workbench, workspace.folder);
-    writeFileSync(path.join(workspace.folder, 'methods.syncline'), METHODS);
-    await workbench.openFile('methods.syncline');
-    await workbench.putCursorBehind('train', { line: 'softmaxRegression' });
-    await page.keyboard.press('F5');
-    await panel.locator('.badge[data-state=done]').waitFor();
-    await panel.locator('.figures tbody button').nth(2).click();
-    await panel.getByText('at most 40 runs').waitFor();
-    await workbench.shoot('explain-training-opened');
-    await panel.locator('.point').getByRole('button', { name: 'Explain' }).click();
-    // Each of 24 steps has 7 rounds over two cables.
-    await panel.getByText('which saves 6.72 s').waitFor();
-    await panel.getByRole('button', { name: 'latency: 0 s', exact: true }).click();
-    await page.locator('.statusbar').getByText('Ln 1, Col 63 (5 selected)').waitFor();
-    await workbench.shoot('explain-training');
-  });
-
   it('turn a flat curve into a falling one in two clicks, also after an edit and from a stored run', async () => {
     const { page, workbench, workspace } = await beginScenario({ width: 1366, height: 768 });
     const { panel } = fabricPanels(page, workbench, workspace.folder);

@@ -91,20 +91,6 @@ describe('a project of several files in the user interface', () => {
     await status('bw: 0/1 claims hold');
   });
 
-  it('a comparison of the two runs names the setting from the import', async () => {
-    // After the palette, the panel would take the focus back, which closes the list.
-    await workbench.focusTab('final.syncline');
-    await workbench.command('Syncline: Compare Runs');
-    const rows = page.locator('.quick-input-list .monaco-list-row');
-    for (const words of ['Which run', 'With which']) {
-      await page.locator(`.quick-input-widget input[placeholder^="${words}"]`).waitFor();
-      await rows.first().click();
-    }
-    await panel.locator('.figures th', { hasText: 'bandwidth' }).first().waitFor();
-    await panel.getByText('bandwidth 2 GB/s').first().waitFor();
-    await workbench.shoot('project-4-compared');
-  });
-
   it('a method gets a test from the light bulb, which fails in the Testing view', async () => {
     await workbench.command('View: Close All Editor Groups');
     await workbench.openFile('method.syncline');

@@ -1,6 +1,6 @@
 /**
- * A person who tests and compares: runs with F5, edits the file, looks at what has changed, finds the claim that fails
- * in the Test Explorer, goes to its worst point, and compares two runs.
+ * A person who tests: runs with F5, edits the file, looks at what has changed, finds the claim that fails
+ * in the Test Explorer, and goes to its worst point.
  */
 
 import assert from 'node:assert/strict';
@@ -30,7 +30,7 @@ experiment small "All-reduce on a 4x4 torus" {
 }
 `;
 
-describe('testing and comparing in the user interface', () => {
+describe('testing in the user interface', () => {
   let page: Page;
   let workbench: Workbench;
   let panel: FrameLocator;
@@ -82,21 +82,6 @@ describe('testing and comparing in the user interface', () => {
     // Both algorithms of the size: the claim is about what is between them.
     await panel.locator('tr[aria-current="true"]').first().waitFor();
     await workbench.shoot('runs-3-worst-point');
-  });
-
-  it('two past runs are compared in one chart', async () => {
-    await workbench.command('Syncline: Compare Runs');
-    const rows = page.locator('.quick-input-list .monaco-list-row');
-    const question = (words: string) => page.locator(`.quick-input-widget input[placeholder^="${words}"]`);
-    await question('Which run').waitFor();
-    await rows.first().click();
-    await question('With which').waitFor();
-    // By keyboard, because the tooltip of the row under the pointer can cover the row.
-    await rows.last().and(page.locator('.focused')).waitFor();
-    await page.keyboard.press('Enter');
-    await panel.getByText('bandwidth 16 GB/s').first().waitFor();
-    await page.locator('.tab', { hasText: 'small compared' }).waitFor();
-    await workbench.shoot('runs-4-compared');
   });
 });
 

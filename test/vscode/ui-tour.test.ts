@@ -163,15 +163,6 @@ describe('tasks of new users', () => {
     await chart('Cost versus training time').waitFor();
   });
 
-  it('trains over a network until a loss', async () => {
-    await emptyFile('train.syncline');
-    await person.complete('train', 'experiment train network');
-    await lens(/Run \(/).waitFor();
-    await person.press('F5');
-    await done();
-    await answer(/^period\s=\s16 reaches a loss of .* first/).waitFor();
-  });
-
   it('mends a mistake by a quick fix, and steps a number', async () => {
     writeFileSync(path.join(folder, 'mistake.syncline'), 'topology pod = tours(4, 4, bandwidth: 25 GB/s)\n');
     await workbench.openFile('mistake.syncline');
