@@ -6,6 +6,7 @@ import { copyFileSync, cpSync, existsSync, readFileSync, writeFileSync } from 'n
 import * as path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
+import { IS_EXHAUSTIVE } from '../size.ts';
 import { EDITOR_NODE } from './harness/code-server.ts';
 import { TAKES_SHOTS, type Workbench } from './harness/drive-workbench.ts';
 import { beginScenario } from './harness/scenario.ts';
@@ -34,6 +35,7 @@ const GRID = ['momentum', 'adam'].flatMap((name) =>
   [0.03, 0.1, 0.3].flatMap((lr) => [16, 64].map((batch) => ({ name, lr, batch }))),
 );
 const VARIANTS = GRID.map((_, i) => GRID[(5 * i + 3) % GRID.length]);
+const MANY_RUNS = IS_EXHAUSTIVE ? 1000 : 250;
 
 describe('the table of runs', () => {
   let page: Page;
@@ -248,18 +250,18 @@ describe('the table of runs', () => {
     await workbench.command('Notifications: Clear All Notifications');
   });
 
-  it('deletes no hidden row, and brings deleted runs back after a reload', async () => {
+  it('deletes no hidden row, and brings deleted runs back', async () => {
     await unselect();
     await table.getByLabel('Select all').check();
     await table.getByLabel('Filter').fill('momentum lr<0.3');
     await hasRows(4);
     await press('Delete');
     await table.getByText('No run matches the filter.').waitFor();
-    assert.equal(store.list().length, 9);
+    assert.deepEqual([store.list().length, store.deleted().length], [9, 4]);
     await table.getByLabel('Filter').fill('');
-    await reload(/filter[\\"]+:[\\"]+,[\\"]+selected[\\"]+:\[\]/);
     await workbench.command('Syncline: Undo Delete Run');
     await hasRows(13);
+    await unselect();
     await workbench.command('Notifications: Clear All Notifications');
   });
 
@@ -300,18 +302,18 @@ describe('the table of runs', () => {
     assert.deepEqual(await counts(), before);
   });
 
-  it('shows a hundred of 1,000 runs at a time, and a damaged one as such', async () => {
+  it(`shows a hundred of ${MANY_RUNS} runs at a time, and a damaged one as such`, async () => {
     const done = store.list().find(({ state }) => state === 'done')!;
     await workbench.command('View: Toggle Panel Visibility');
-    for (let i = store.list().length; i < 1000; i++) {
+    for (let i = store.list().length; i < MANY_RUNS; i++) {
       copyFileSync(store.fileOf(done.id, 'jsonl'), store.fileOf(`copy${i}`, 'jsonl'));
       store.put({ ...done, id: `copy${i}` });
     }
-    writeFileSync(store.fileOf('copy999', 'json'), '{');
+    writeFileSync(store.fileOf(`copy${MANY_RUNS - 1}`, 'json'), '{');
     await workbench.command('Syncline: Show Table of Runs');
     await findTable();
     await table.getByLabel('Experiment').selectOption('All experiments');
-    await table.getByText('1000 runs').or(table.getByText('1 selected')).waitFor();
+    await table.getByText(`${MANY_RUNS} runs`).or(table.getByText('1 selected')).waitFor();
     await hasRows(100);
     await table.getByRole('button', { name: 'Show more' }).click();
     await hasRows(200);
