@@ -1,6 +1,7 @@
 /** What is in sight in the results panel: the criterion in the table, bars, ticks and labels. */
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
+import { sampleGenerated } from '../size.ts';
 import { IN_LARGE_WINDOW, IN_SMALL_WINDOW, openPlainPanel } from './harness/plain-panel.ts';
 import { readRows } from './harness/read-panel.ts';
 
@@ -66,7 +67,7 @@ function barHeights(canvas: HTMLCanvasElement): number[] {
   return heights.filter((one) => one > 0);
 }
 
-for (const size of [IN_SMALL_WINDOW, IN_LARGE_WINDOW]) {
+for (const size of sampleGenerated([IN_SMALL_WINDOW, IN_LARGE_WINDOW], { reduced: 2, complete: 2 })) {
   describe(`a panel of ${size.width} px`, () => {
     it('begins its table with the candidates and their time, and repeats no column', async () => {
       const { panel, run, shoot } = await openPlainPanel(size);
