@@ -1,13 +1,14 @@
 /**
  * One result, many views. For a small experiment of each kind, uses every control of the results panel, in a plain
  * page. After each there is no error, every plot is drawn, an opened point equals its row, and the saved CSV of a chart
- * equals its table. VS Code and the playground answer each kind of request once, and all of them in an exhaustive run.
+ * equals its table. VS Code and the playground share the kinds of request between them. An exhaustive run has all kinds
+ * of experiment and all requests in each program.
  */
 import assert from 'node:assert/strict';
-import { IS_EXHAUSTIVE } from '../size.ts';
+import { IS_EXHAUSTIVE, sampleGenerated } from '../size.ts';
 import { TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { takePageErrors } from './harness/page-errors.ts';
-import { HOSTS, itIn } from './harness/panel-hosts.ts';
+import { HOSTS, runsIn } from './harness/panel-hosts.ts';
 import { openPlainPanel } from './harness/plain-panel.ts';
 import { until } from './harness/until.ts';
 import {
@@ -121,6 +122,10 @@ const KINDS: readonly Kind[] = [
   },
 ];
 
+const TRAINING = 'train softmaxRegression(digits, batch: 16) with sgd(lr) across workers(2, computeTime: 20 ms)';
+
+const HALF = { reduced: 2, complete: 2 };
+
 const textOf = ({ name, lines }: Kind): string =>
   `experiment ${name} {\n${lines.map((line) => `  ${line}\n`).join('')}}\n`;
 
@@ -129,6 +134,9 @@ for (const [where, start] of [['page', openPlainPanel], ...HOSTS] as const) {
     let host: PanelHost;
     const usesAllControls = where === 'page' || IS_EXHAUSTIVE;
     const itOnContent = usesAllControls ? it : () => {};
+    // The plain page shows only finished runs.
+    const hasTurn = (turn: number): boolean => where !== 'page' && runsIn(where, turn);
+    const itInTurn = (turn: number) => (hasTurn(turn) ? it : () => {});
     const shoot = (name: string) =>
       TAKES_SHOTS && host.page.screenshot({ path: `out/shots/controls-${where}-${name}.png` });
     const charts = () => host.panel.locator('.charts > .chart');
@@ -148,8 +156,14 @@ for (const [where, start] of [['page', openPlainPanel], ...HOSTS] as const) {
       await host.panel.locator('.figures tbody button').first().waitFor();
     }
 
-    for (const kind of usesAllControls ? KINDS : [SWEEP]) {
-      it(`keeps all views of \`${kind.name}\` equal`, async () => {
+    async function checkFormats(kind: Kind): Promise<void> {
+      const formats = await host.listOf(host.panel.locator('header .action', { hasText: 'Save' }));
+      assert.ok(formats.includes('pdf'));
+      assert.deepEqual(formats.filter((name) => name.startsWith('nccl')).sort(), kind.ncclFormats ?? []);
+    }
+
+    for (const kind of usesAllControls ? sampleGenerated(KINDS, HALF) : [SWEEP]) {
+      (usesAllControls ? it : itInTurn(1))(`keeps all views of \`${kind.name}\` equal`, async () => {
         await run(kind);
         for (const fold of await host.panel.locator('.fold > summary:visible').all()) {
           if (await fold.evaluate((node) => !node.closest('[open]'))) await fold.click();
@@ -157,9 +171,7 @@ for (const [where, start] of [['page', openPlainPanel], ...HOSTS] as const) {
         await checkViews(host, 'the run');
         await shoot(kind.name);
         assert.equal(await charts().count(), kind.nCharts);
-        const formats = await host.listOf(host.panel.locator('header .action', { hasText: 'Save' }));
-        assert.ok(formats.includes('pdf'));
-        assert.deepEqual(formats.filter((name) => name.startsWith('nccl')).sort(), kind.ncclFormats ?? []);
+        await checkFormats(kind);
         if (usesAllControls) {
           await useTable(host, kind.value);
           for (const chart of await charts().all()) await useChart(host, chart, kind.value);
@@ -224,48 +236,47 @@ for (const [where, start] of [['page', openPlainPanel], ...HOSTS] as const) {
       assert.equal(await charts().locator('.colour', { hasText: 'loss' }).count(), 1);
     });
 
-    it('notices an error in the page of the panel', async () => {
-      await host.panel.locator('main').evaluate((main) => {
-        main.addEventListener('provoke', () => main.append(document.querySelector('no-such-element')!.id));
-        main.dispatchEvent(new Event('provoke'));
-      });
-      assert.match(await until('the error is reported', () => takePageErrors()[0]), /^TypeError/);
-    });
+    async function cancel(): Promise<void> {
+      await host.panel.locator('header .action', { hasText: 'Cancel' }).click();
+      await host.panel.locator('.unfinished [data-state=cancelled]').waitFor();
+    }
 
-    // The plain page shows only finished runs.
-    if (where === 'page') return;
-
-    itIn(where, 1)('keeps all views equal during a run, and after it was cancelled', async () => {
-      const endless = (name: string, ...lines: string[]) => host.run(textOf({ ...SWEEP, name, lines }));
-      const training = 'train softmaxRegression(digits, batch: 16) with sgd(lr) across workers(2, computeTime: 20 ms)';
-      const cancel = async () => {
-        await host.panel.locator('header .action', { hasText: 'Cancel' }).click();
-        await host.panel.locator('.unfinished [data-state=cancelled]').waitFor();
-      };
-      // The middle of a sweep runs last. Its chart of final values is drawn again with every report, but stays equal.
-      await endless(
-        'during',
-        `${training} for (if lr == 0.02 then 10000000 else 20) steps`,
-        'vary lr = [0.01, 0.02, 0.05]',
-        'chart scatter(x: lr, y: loss)',
-      );
-      await host.panel.locator('.of-unfinished').waitFor();
+    async function useTableAndChart(): Promise<void> {
       await useTable(host, 'loss');
       await useChart(host, charts().first(), 'loss');
-      await shoot('during');
-      await cancel();
-      await endless('after', `${training} for (if lr == 0.02 then 10000000 else 9000) steps`, 'vary lr = [0.01, 0.02]');
-      await host.panel.locator('.unfinished [data-state=running]', { hasText: /0\.02.*left/ }).waitFor();
-      await cancel();
-      await useTable(host, 'loss');
-      await useChart(host, charts().first(), 'loss');
-    });
+    }
 
-    itIn(where, 0)(
+    const unfinished = {
+      async 'during a run'() {
+        // The middle of a sweep runs last. Its chart of final values is drawn again with every report, but stays equal.
+        const lines = [
+          `${TRAINING} for (if lr == 0.02 then 10000000 else 20) steps`,
+          'vary lr = [0.01, 0.02, 0.05]',
+          'chart scatter(x: lr, y: loss)',
+        ];
+        await host.run(textOf({ ...SWEEP, name: 'during', lines }));
+        await host.panel.locator('.of-unfinished').waitFor();
+        await useTableAndChart();
+        await shoot('during');
+        await cancel();
+      },
+      async 'after a run was cancelled'() {
+        const lines = [`${TRAINING} for (if lr == 0.02 then 10000000 else 9000) steps`, 'vary lr = [0.01, 0.02]'];
+        await host.run(textOf({ ...SWEEP, name: 'after', lines }));
+        await host.panel.locator('.unfinished [data-state=running]', { hasText: /0\.02.*left/ }).waitFor();
+        await cancel();
+        await useTableAndChart();
+      },
+    };
+    for (const [when, test] of sampleGenerated(Object.entries(unfinished), HALF))
+      itInTurn(1)(`keeps all views equal ${when}`, test);
+
+    itInTurn(0)(
       'lets an open point follow the next run, and saves the earlier run with the chart on request',
       async () => {
         const again = { ...SWEEP, name: 'again' };
         await run(again);
+        await checkFormats(again);
         await host.panel.locator('.figures tbody button').first().click();
         const place = await checkPoint(host, 'a click on a row', 'time');
         const before = await tableOf(charts().first());
@@ -294,5 +305,13 @@ for (const [where, start] of [['page', openPlainPanel], ...HOSTS] as const) {
         await host.panel.locator('.point').waitFor({ state: 'hidden' });
       },
     );
+
+    it('notices an error in the page of the panel', async () => {
+      await host.panel.locator('main').evaluate((main) => {
+        main.addEventListener('provoke', () => main.append(document.querySelector('no-such-element')!.id));
+        main.dispatchEvent(new Event('provoke'));
+      });
+      assert.match(await until('the error is reported', () => takePageErrors()[0]), /^TypeError/);
+    });
   });
 }
