@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { comesUp, TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { endlessSweep } from './harness/endless-sweep.ts';
-import { openPlayground, WITHOUT_RUN, writeInPlayground } from './harness/playground.ts';
+import { openPlayground, writeInPlayground } from './harness/playground.ts';
 import { until } from './harness/until.ts';
 
 describe('the playground', () => {
@@ -27,84 +27,6 @@ describe('the playground', () => {
       .getByRole('img', { name: /^Line chart of busBandwidth/ })
       .waitFor();
     await shoot('0-start');
-  });
-
-  it('applies a listed change, and opens a point that the file already has', async () => {
-    const own = await openPlayground(WITHOUT_RUN);
-    const panel = own.frameLocator('iframe[title=Results]');
-    await writeInPlayground(
-      own,
-      'experiment slow {\n  train quadratic([1]) with sgd(r) for 5 steps\n  vary r = [0.004, 0.04]\n}',
-    );
-    await own.locator('.lenses button', { hasText: /^Run( \(2 points\))?$/ }).click();
-    await panel.getByText('r = 0.04').first().waitFor();
-    await panel.getByRole('button', { name: 'Explain', exact: true }).click();
-    await panel.getByText('Adds 1 point.').nth(1).waitFor();
-    if (TAKES_SHOTS) await own.screenshot({ path: 'out/shots/playground-apply.png' });
-    await panel.getByRole('button', { name: 'Apply lr: 1' }).first().click();
-    await own.getByText('vary r = [0.004, 0.04, 1]').waitFor();
-    await panel.locator('.figures tbody button').nth(2).waitFor();
-    await panel.getByRole('button', { name: 'Explain', exact: true }).click();
-    await panel.getByRole('button', { name: 'Open lr: 1' }).click();
-    await panel.getByText('at most 40 runs').waitFor();
-    await own.close();
-  });
-
-  it('shows the timeline of a training point, whose bars lead to their lines', async () => {
-    const own = await openPlayground(WITHOUT_RUN);
-    await writeInPlayground(
-      own,
-      `optimizer pipelined {
-  schedule dataflow
-  state previous = 0
-  let g = gradientAt(x)
-  x = x - 0.1 * previous
-  previous = average(g)
-}
-experiment overlapped {
-  train quadratic([1, 4]) with pipelined across workers(4, computeTime: 50 ms, gradient: 40 MB, stragglers: 1, slowdown: 2) on ring(4, bandwidth: 1 GB/s) using ring for 30 steps
-}`,
-    );
-    await own.locator('.lenses button', { hasText: /^Run( \(1 point\))?$/ }).click();
-    const panel = own.frameLocator('iframe[title=Results]');
-    await panel.locator('.subtitle', { hasText: 'overlapped' }).waitFor();
-    await panel.locator('.figures th', { hasText: 'loss' }).first().waitFor();
-    await panel.locator('.figures tbody tr').last().click();
-    await panel.getByRole('button', { name: 'Timeline' }).click();
-    const timeline = panel.getByRole('application', { name: /First steps/ });
-    await timeline.click({ position: { x: 180, y: 9 } });
-    await own.locator('.cm-activeLine', { hasText: 'gradientAt' }).waitFor();
-    if (TAKES_SHOTS) await own.screenshot({ path: 'out/shots/playground-training-timeline.png' });
-    await panel.getByLabel('Steps of the timeline').selectOption({ index: 1 });
-    await panel.getByRole('application', { name: /Slowest step/ }).waitFor();
-    const download = own.waitForEvent('download');
-    await panel.getByRole('button', { name: 'Save for Perfetto' }).click();
-    assert.match(readFileSync(await (await download).path(), 'utf8'), /"statement":"previous = average\(g\)","line":6/);
-    await panel.getByRole('button', { name: 'Save model' }).click();
-    const weights = own.waitForEvent('download');
-    await own.getByRole('button', { name: /^Weights/ }).click();
-    assert.match(readFileSync(await (await weights).path(), 'utf8'), /^name,weight\r\nx\[0\],0\.0\d+\r\nx\[1\],/);
-    await own.context().close();
-  });
-
-  it('trains a compiled loss to the same value as the tape', async () => {
-    const own = await openPlayground(WITHOUT_RUN);
-    await writeInPlayground(
-      own,
-      `problem fit(onTape: count) {
-  state w = normal(4, 3)
-  loss = mean((tanh(features(iris, 8) @ w) - oneHot(labels(iris, 8), 3)) ^ 2)
-  if onTape == 1 { require loss >= 0 "a condition on the weights keeps the loss on the tape" }
-}
-experiment both {
-  train fit(onTape) with sgd(0.05) for 1000 steps
-  vary onTape = [0, 1]
-  expect 1e30 * (loss - loss[onTape: 1]) == 0
-}`,
-    );
-    await own.locator('.lenses button', { hasText: 'Run (2 points)' }).click();
-    await own.frameLocator('iframe[title=Results]').locator('.sentence', { hasText: '1 of 1 claim' }).waitFor();
-    await own.context().close();
   });
 
   it('marks an error, explains it, and completes a name', async () => {
@@ -162,6 +84,74 @@ experiment both {
     await shoot('3-changed');
     await page.keyboard.press('Escape');
     await page.locator('dialog .cm-content').waitFor({ state: 'detached' });
+  });
+
+  it('applies a listed change, and opens a point that the file already has', async () => {
+    const panel = results();
+    await write('experiment slow {\n  train quadratic([1]) with sgd(r) for 5 steps\n  vary r = [0.004, 0.04]\n}');
+    await page.locator('.lenses button', { hasText: /^Run( \(2 points\))?$/ }).click();
+    await panel.getByText('r = 0.04').first().waitFor();
+    await panel.getByRole('button', { name: 'Explain', exact: true }).click();
+    await panel.getByText('Adds 1 point.').nth(1).waitFor();
+    await shoot('apply');
+    await panel.getByRole('button', { name: 'Apply lr: 1' }).first().click();
+    await page.getByText('vary r = [0.004, 0.04, 1]').waitFor();
+    await panel.locator('.figures tbody button').nth(2).waitFor();
+    await panel.getByRole('button', { name: 'Explain', exact: true }).click();
+    await panel.getByRole('button', { name: 'Open lr: 1' }).click();
+    await panel.getByText('at most 40 runs').waitFor();
+  });
+
+  it('shows the timeline of a training point, whose bars lead to their lines', async () => {
+    await write(
+      `optimizer pipelined {
+  schedule dataflow
+  state previous = 0
+  let g = gradientAt(x)
+  x = x - 0.1 * previous
+  previous = average(g)
+}
+experiment overlapped {
+  train quadratic([1, 4]) with pipelined across workers(4, computeTime: 50 ms, gradient: 40 MB, stragglers: 1, slowdown: 2) on ring(4, bandwidth: 1 GB/s) using ring for 30 steps
+}`,
+    );
+    await page.locator('.lenses button', { hasText: /^Run( \(1 point\))?$/ }).click();
+    const panel = results();
+    await panel.locator('.subtitle', { hasText: 'overlapped' }).waitFor();
+    await panel.locator('.badge[data-state=done]').waitFor();
+    await panel.locator('.figures th', { hasText: 'loss' }).first().waitFor();
+    await panel.locator('.figures tbody tr').last().click();
+    await panel.getByRole('button', { name: 'Timeline' }).click();
+    const timeline = panel.getByRole('application', { name: /First steps/ });
+    await timeline.click({ position: { x: 180, y: 9 } });
+    await page.locator('.cm-activeLine', { hasText: 'gradientAt' }).waitFor();
+    await shoot('training-timeline');
+    await panel.getByLabel('Steps of the timeline').selectOption({ index: 1 });
+    await panel.getByRole('application', { name: /Slowest step/ }).waitFor();
+    const download = page.waitForEvent('download');
+    await panel.getByRole('button', { name: 'Save for Perfetto' }).click();
+    assert.match(readFileSync(await (await download).path(), 'utf8'), /"statement":"previous = average\(g\)","line":6/);
+    await panel.getByRole('button', { name: 'Save model' }).click();
+    const weights = page.waitForEvent('download');
+    await page.getByRole('button', { name: /^Weights/ }).click();
+    assert.match(readFileSync(await (await weights).path(), 'utf8'), /^name,weight\r\nx\[0\],0\.0\d+\r\nx\[1\],/);
+  });
+
+  it('trains a compiled loss to the same value as the tape', async () => {
+    await write(
+      `problem fit(onTape: count) {
+  state w = normal(4, 3)
+  loss = mean((tanh(features(iris, 8) @ w) - oneHot(labels(iris, 8), 3)) ^ 2)
+  if onTape == 1 { require loss >= 0 "a condition on the weights keeps the loss on the tape" }
+}
+experiment both {
+  train fit(onTape) with sgd(0.05) for 1000 steps
+  vary onTape = [0, 1]
+  expect 1e30 * (loss - loss[onTape: 1]) == 0
+}`,
+    );
+    await page.locator('.lenses button', { hasText: 'Run (2 points)' }).click();
+    await results().locator('.sentence', { hasText: '1 of 1 claim' }).waitFor();
   });
 
   it('cancels a run, and keeps its finished points', async () => {
