@@ -30,18 +30,6 @@ describe('plugins', () => {
     assert.match(await hover(document, 'bandwidth: 16'), /Bandwidth of each link/);
   });
 
-  it('of the workspace: the example runs with them, and keeps its claims', async () => {
-    const uri = vscode.Uri.joinPath(vscode.workspace.workspaceFolders![0].uri, 'plugins/moebius.syncline');
-    const document = await vscode.workspace.openTextDocument(uri);
-    await vscode.window.showTextDocument(document);
-    const { state, report } = await run(uri, 'rungs');
-    assert.equal(state, 'done');
-    assert.deepEqual(
-      report?.expectations.map(({ passed }) => passed),
-      [true, true, true],
-    );
-  });
-
   it('of another extension are available without running code of that extension', async () => {
     const document = await openFile('uses-star.syncline', USES_STAR);
     await until('the kind is known', () => errorsOf(document.uri).length === 0);

@@ -119,6 +119,8 @@ describe('results and their project', () => {
     const [uri, plugin] = [uriOf('plugins/moebius.syncline'), uriOf('plugins/moebius.ts').fsPath];
     await vscode.window.showTextDocument(uri);
     await until('the plugin is loaded', async () => (await run(uri, 'rungs')) !== undefined);
+    const { state, report } = api.view(uri, 'rungs')!;
+    assert.deepEqual([state, report?.expectations.map(({ passed }) => passed)], ['done', [true, true, true]]);
     const code = readFileSync(plugin, 'utf8');
     writeFileSync(plugin, `${code}\n// Changed.\n`);
     try {

@@ -18,19 +18,13 @@ describe('a panel restored from an earlier session', () => {
   });
   afterEach(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));
 
-  it('shows the same results, with their date', async () => {
-    const { uri } = await openFile('restored.syncline', SMALL);
-    await restore({ ...kept, source: String(uri) });
-    const drawn = await until('the panel has drawn', () => api.drawn(uri, 'small'));
-    assert.deepEqual(drawn, { type: 'drawn', state: 'done', nRows: 12, nCharts: 1 });
-    assert.equal(api.view(uri, 'small')?.earlier, true);
-  });
-
-  it('runs again in the same panel, and then shows no date', async () => {
+  it('shows the same results with their date, and no date after a run in the same panel', async () => {
     const document = await openFile('run-again.syncline', SMALL);
     await restore({ ...kept, source: String(document.uri) });
     const panels = () => vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs).filter(isPanel).length;
-    await until('the panel has drawn', () => api.drawn(document.uri, 'small'));
+    const drawn = await until('the panel has drawn', () => api.drawn(document.uri, 'small'));
+    assert.deepEqual(drawn, { type: 'drawn', state: 'done', nRows: 12, nCharts: 1 });
+    assert.equal(api.view(document.uri, 'small')?.earlier, true);
     const before = panels();
     assert.equal((await run(document)).earlier, false);
     assert.equal(panels(), before);

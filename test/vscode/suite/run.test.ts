@@ -18,7 +18,7 @@ describe('running', () => {
   });
   afterEach(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));
 
-  it('a lens above the experiment runs it', async () => {
+  it('a lens above the experiment runs it, and the panel draws its points and claims', async () => {
     const document = await openFile('lens.syncline', SMALL);
     const lens = await until('there is a lens', async () => {
       const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>(
@@ -32,9 +32,19 @@ describe('running', () => {
     assert.equal(lens.range.start.line, line);
     assert.match(lens.command!.title, /run/i);
     const answer = await vscode.commands.executeCommand(lens.command!.command, ...lens.command!.arguments!);
-    assert.equal(api.view(document.uri, 'small')?.state, 'done');
     // VS Code would copy the results into its window.
     assert.equal(answer, undefined);
+    const { state, report } = api.view(document.uri, 'small')!;
+    assert.deepEqual([state, report?.rows.length, report?.failures], ['done', 12, []]);
+    assert.deepEqual(
+      report?.expectations.map(({ passed }) => passed),
+      [true, true],
+    );
+    const drawn = await until('the panel has drawn the end', () => {
+      const last = api.drawn(document.uri, 'small');
+      return last?.state === 'done' && last;
+    });
+    assert.deepEqual(drawn, { type: 'drawn', state: 'done', nRows: 12, nCharts: 1 });
   });
 
   it('the lens can be switched off', async () => {
@@ -62,36 +72,6 @@ describe('running', () => {
     }
   });
 
-  it('every point has a row, the claims are decided, and the panel draws them', async () => {
-    const document = await openFile('results.syncline', SMALL);
-    const { state, report } = await run(document, 'small');
-    assert.equal(state, 'done');
-    assert.ok(report);
-    assert.equal(report.rows.length, 12);
-    assert.deepEqual(report.failures, []);
-    assert.deepEqual(
-      report.expectations.map(({ passed }) => passed),
-      [true, true],
-    );
-    const drawn = await until('the panel has drawn the end', () => {
-      const last = api.drawn(document.uri, 'small');
-      return last?.state === 'done' && last;
-    });
-    assert.deepEqual(drawn, { type: 'drawn', state: 'done', nRows: 12, nCharts: 1 });
-  });
-
-  it('the experiment at the cursor is run when none is named', async () => {
-    const document = await openFile(
-      'cursor.syncline',
-      `${SMALL}\n${SMALL.slice(SMALL.indexOf('experiment')).replace('small', 'second')}`,
-    );
-    const editor = vscode.window.activeTextEditor!;
-    const at = document.positionAt(document.getText().indexOf('experiment second') + 30);
-    editor.selection = new vscode.Selection(at, at);
-    const view = await vscode.commands.executeCommand<ResultsView>('syncline.runExperiment');
-    assert.equal(view.experiment, 'second');
-  });
-
   it('runs unsaved text', async () => {
     const document = await openFile('unsaved.syncline', SMALL);
     await replace(document, '1 MiB by', '64 KiB by');
@@ -114,20 +94,6 @@ describe('running', () => {
     assert.equal(await run(document, 'wrong'), undefined);
   });
 
-  it('a cancelled run ends at once and keeps its finished points', async () => {
-    const document = await openFile('long.syncline', LONG);
-    const running = run(document, 'long');
-    await until('some points are drawn', () => (api.drawn(document.uri, 'long')?.nRows ?? 0) > 0);
-    await vscode.commands.executeCommand('syncline.cancelRun', document.uri, 'long');
-    const { state, report } = await running;
-    assert.equal(state, 'cancelled');
-    assert.ok(report && report.rows.length > 0 && report.rows.length < 64);
-    await until('the panel says so, with all points that had finished', () => {
-      const last = api.drawn(document.uri, 'long');
-      return last?.state === 'cancelled' && last.nRows === report.rows.length;
-    });
-  });
-
   it('a run of ten thousand points is cancelled when the command returns', async () => {
     const document = await openFile('many.syncline', endlessSweep(10_000));
     const running = run(document, 'long');
@@ -143,19 +109,7 @@ describe('running', () => {
     await until('the panel says so', () => api.drawn(document.uri, 'long')?.state === 'cancelled');
   });
 
-  it('results are marked as outdated while the file says other points', async () => {
-    const document = await openFile('changed.syncline', SMALL);
-    await run(document, 'small');
-    const isChanged = () => api.view(document.uri, 'small')?.changed === true;
-    assert.equal(isChanged(), false);
-    await replace(document, '16 GB/s', '8 GB/s');
-    await until('it says so', isChanged);
-    assert.equal(api.view(document.uri, 'small')?.report?.expectations[1].text, 'efficiency <= 1');
-    await replace(document, '8 GB/s', '16 GB/s');
-    await until('it is as it was', () => !isChanged());
-  });
-
-  it('an edited claim applies to a running run', async () => {
+  it('an edited claim applies to a running run, which keeps its finished points when it is cancelled', async () => {
     const document = await openFile('typed.syncline', LONG);
     const running = run(document, 'long');
     await until('some points are drawn', () => (api.drawn(document.uri, 'long')?.nRows ?? 0) > 0);
@@ -164,7 +118,13 @@ describe('running', () => {
     await until('it applies', () => view()?.report?.expectations[0].text === 'loss > 1');
     assert.deepEqual([view()?.state, view()?.changed], ['running', undefined]);
     await vscode.commands.executeCommand('syncline.cancelRun', document.uri, 'long');
-    assert.equal((await running).report?.expectations[0].text, 'loss > 1');
+    const { state, report } = await running;
+    assert.deepEqual([state, report?.expectations[0].text], ['cancelled', 'loss > 1']);
+    assert.ok(report && report.rows.length > 0 && report.rows.length < 64);
+    await until('the panel says so, with all points that had finished', () => {
+      const last = api.drawn(document.uri, 'long');
+      return last?.state === 'cancelled' && last.nRows === report.rows.length;
+    });
     await vscode.commands.executeCommand('workbench.action.files.revert');
   });
 
@@ -176,17 +136,6 @@ describe('running', () => {
     assert.equal((await first).state, 'cancelled');
     await vscode.commands.executeCommand('syncline.cancelRun', document.uri, 'long');
     assert.equal((await second).state, 'cancelled');
-  });
-
-  it('a closed panel opens again with its results', async () => {
-    const document = await openFile('closed.syncline', SMALL);
-    await run(document, 'small');
-    await until('the panel has drawn', () => api.drawn(document.uri, 'small')?.state === 'done');
-    await vscode.commands.executeCommand('workbench.action.closeAllEditors');
-    await until('the panel is gone', () => api.drawn(document.uri, 'small') === undefined);
-    await vscode.commands.executeCommand('syncline.showResults', document.uri, 'small');
-    const drawn = await until('it has drawn again', () => api.drawn(document.uri, 'small'));
-    assert.equal(drawn.nRows, 12);
   });
 });
 

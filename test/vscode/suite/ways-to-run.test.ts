@@ -17,7 +17,7 @@ describe('ways to run', () => {
   });
   afterEach(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));
 
-  it('all experiments of a file, one after the other', async () => {
+  it('all experiments of a file, one after the other, with a summary in the status bar', async () => {
     const { uri } = await openFile('all.syncline', TWO);
     const views = await vscode.commands.executeCommand<ResultsView[]>('syncline.runAll', uri);
     assert.deepEqual(
@@ -27,6 +27,7 @@ describe('ways to run', () => {
         ['second', 'done'],
       ],
     );
+    assert.deepEqual(api.status(), { text: '$(error) all.syncline: 3/4 claims hold in 2 experiments', isError: true });
   });
 
   it('a quick run has fewer points, and the panel shows that', async () => {
