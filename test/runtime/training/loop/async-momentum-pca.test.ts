@@ -139,33 +139,12 @@ describe('asynchronous momentum on streaming PCA', () => {
     });
   });
 
-  describe('a larger momentum diverges at a shorter delay, from the saddle point', () => {
-    const GRID = [0, 10, 20, 30, 40, 60, 80, 100, 120, 140, 160];
-    const diverges = (momentum: number, delay: number): boolean => {
-      for (let repeat = 0; repeat < 20; repeat++) {
-        const { metrics } = run({ pca: atSaddle, lr: 5e-4, momentum, delay, steps: 10_000, repeat });
-        if (metrics.diverged === 1) return true;
-      }
-      return false;
-    };
-    /** Index in the grid, or the length of the grid if no delay is unstable. */
-    const firstBad = (momentum: number): number => {
-      const place = GRID.findIndex((delay) => diverges(momentum, delay));
-      return place === -1 ? GRID.length : place;
-    };
-
-    itLong('the first unstable delays are 120, 80 and 30 for 0.85, 0.9 and 0.95, within one step of the grid', () => {
-      const places = [0.85, 0.9, 0.95].map(firstBad);
-      const found = `found ${places.map((place) => GRID[place])}`;
-      for (const [i, expected] of [120, 80, 30].entries()) {
-        assert(Math.abs(places[i] - GRID.indexOf(expected)) <= 1, found);
-      }
-      assert(places[0] > places[1] && places[1] > places[2], found);
-    });
-
-    it('momentum 0.7 is stable at 120', () => {
-      assert.equal(diverges(0.7, 120), false);
-    });
+  // `tradeOff` in examples/async-momentum-pca.syncline has the unstable delays of larger momenta.
+  it('momentum 0.7 is stable at a delay of 120, from the saddle point', () => {
+    for (let repeat = 0; repeat < 20; repeat++) {
+      const { metrics } = run({ pca: atSaddle, lr: 5e-4, momentum: 0.7, delay: 120, steps: 10_000, repeat });
+      assert.notEqual(metrics.diverged, 1);
+    }
   });
 
   it('leaves the saddle point only with noise', () => {

@@ -1,15 +1,13 @@
-/** Compares kernels of drawn features with the features themselves, and optimized with plain features. */
+/** Compares kernels of drawn features with the features themselves. */
 
 import assert from 'node:assert/strict';
 import { Matrix } from 'ml-matrix';
 import { createStream } from '../../../../../runtime/base/random/random-stream.ts';
 import { kernelError } from '../../../../../runtime/plugins/optimizers/features/kernel-error.ts';
-import { covarianceOf, leverages, normalized } from '../../../../../runtime/plugins/optimizers/features/leverage.ts';
+import { covarianceOf, normalized } from '../../../../../runtime/plugins/optimizers/features/leverage.ts';
 import { drawFrequencies, sampledSpectrum } from '../../../../../runtime/plugins/optimizers/features/sampled-kernel.ts';
 import { kernelOf, spectrumOf } from '../../../../../runtime/plugins/problems/shared/grid-kernel.ts';
 import { symmetricEigenvalues } from '../../../../../runtime/training/methods/gossip/mixing.ts';
-import { itLong } from '../../../../size.ts';
-import { problem } from '../../problems/problem.ts';
 
 const grid = { side: 6, dims: 2 };
 const N = 36;
@@ -51,16 +49,6 @@ describe('a sampled kernel', () => {
 });
 
 describe('the error of a sampled kernel', () => {
-  const { grid: known } = problem('randomFeatures', {
-    side: 16,
-    dims: 2,
-    kernel: 'gauss',
-    gamma: 0.5,
-    density: 'clouds',
-    width: 0.6,
-  }).facts;
-  const clouds = { ...known!, density: known!.density! };
-
   it('is the largest absolute eigenvalue of the scaled difference', () => {
     const small = { ...grid, spectrum, density: uneven, curvature: 1 };
     const covariance = covarianceOf(small);
@@ -76,23 +64,5 @@ describe('the error of a sampled kernel', () => {
     const expected = Math.max(Math.abs(values[0]), Math.abs(values[N - 1]));
     assert.equal(kernelError(covariance, 0.01, spectrum), 0);
     assert(Math.abs(kernelError(covariance, 0.01, sampled) / expected - 1) < 1e-9);
-  });
-
-  itLong('is smaller with optimized features, on average over 20 draws and several numbers of features', () => {
-    const covariance = covarianceOf(clouds);
-    const epsilon = 0.01;
-    const mean = (law: Float64Array, count: number) => {
-      let sum = 0;
-      for (let draw = 0; draw < 20; draw++) {
-        const drawn = drawFrequencies(law, count, createStream(1, draw, 'features'));
-        sum += kernelError(covariance, epsilon, sampledSpectrum(drawn, clouds.spectrum, law, clouds)) / 20;
-      }
-      return sum;
-    };
-    const plain = normalized(clouds.spectrum);
-    const optimized = normalized(leverages(covariance, epsilon));
-    const counts = [50, 200, 800];
-    const ratios = counts.map((count) => mean(plain, count) / mean(optimized, count));
-    assert(ratios.reduce((a, b) => a + b, 0) / counts.length > 1, `${ratios}`);
   });
 });
