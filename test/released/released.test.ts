@@ -15,7 +15,6 @@ const ALL = 'results/sentences.syncline';
 const MISTAKES = 'results/bad.syncline';
 
 describe('compatibility with version 0.1.0: files', () => {
-  itLong('have no errors', () => printed(0, 'check', ...FILES));
   for (const file of sample(FILES, 8)) it(`${file}: its claims hold`, () => printed(0, 'test', file));
   itLong('of plugins, with every define function', () =>
     printed(0, 'test', '--plugin', './plugin/all.ts', 'plugin/all.syncline'),

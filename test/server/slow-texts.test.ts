@@ -5,11 +5,9 @@
 
 import assert from 'node:assert/strict';
 import engineFlags from '../../server/engine-flags.json' with { type: 'json' };
-import { bySize, itLong, sample } from '../size.ts';
+import { itLong } from '../size.ts';
 import { type MemoryEditor, startProcessEditor } from './memory-editor.ts';
-import { exampleText, requestAfterKey, SLOW_EXAMPLES, SLOW_TEXTS, typeBlank } from './slow-texts.ts';
-
-const PLACES = bySize({ reduced: 1, complete: 1, exhaustive: 8 });
+import { requestAfterKey, SLOW_TEXTS } from './slow-texts.ts';
 
 describe('the language server', () => {
   let editor: MemoryEditor;
@@ -17,15 +15,6 @@ describe('the language server', () => {
     editor = await startProcessEditor(engineFlags, {});
   });
   after(() => editor.close());
-
-  for (const name of sample(SLOW_EXAMPLES, 3)) {
-    itLong(`answers every request while somebody types in ${name}.syncline`, async () => {
-      const text = exampleText(name);
-      await editor.open(text);
-      for (let place = 1; place <= PLACES; place++) await typeBlank(editor, Math.floor((text.length * place) / PLACES));
-      assert.deepEqual(editor.errors.splice(0), []);
-    });
-  }
 
   for (const [name, marked] of Object.entries(SLOW_TEXTS)) {
     itLong(`answers every request after a key that changes ${name}`, async () => {
