@@ -1,12 +1,18 @@
 /** Each starting point shows the idea of its paper, and a claim fails without that idea. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import type { Experiment } from '../../runtime/api/plan.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { sentencesOf } from '../../runtime/base/notes/answer.ts';
+import type { PointResult } from '../../runtime/operations/point-result.ts';
+import { runExperiment } from '../../runtime/operations/run-experiment.ts';
+import { createPointRunner, type PointRunner } from '../../runtime/operations/run-point.ts';
+import { searchInThread } from '../../runtime/operations/search/search-in-thread.ts';
+import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { createReport } from '../../runtime/report/create-report.ts';
 import templates from '../../templates/list.json' with { type: 'json' };
-import { analyzerOf, run } from '../held-out/project.ts';
+import { analyzerOf, type Files, run } from '../held-out/project.ts';
 import { itLong } from '../size.ts';
-import { inFolder } from './call-cli.ts';
 import { IDEAS } from './paper-ideas.ts';
 
 const MAX_LINES = 50;
@@ -16,6 +22,26 @@ function cautionsOf({ answer, structuredNotes = [] }: ExperimentReport): readonl
   return [...sentencesOf(answer), ...structuredNotes]
     .filter(({ role, code }) => role === 'warning' || /^training\/(constant|test-(disagrees|rises))$/.test(code))
     .map(({ text }) => text);
+}
+
+async function experimentsOf(texts: Files, text: string): Promise<readonly Experiment[]> {
+  const { planned, issues } = await analyzerOf(texts)(text, 'file:///e.syncline');
+  assert.ok(planned, JSON.stringify(issues));
+  return planned.plan.experiments;
+}
+
+const finished = new Map<string, PointResult>();
+
+/** A switch leaves the baseline of its experiment unchanged, so equal runs are computed once. */
+function reportOf(experiment: Experiment): ExperimentReport {
+  if (experiment.search) return createReport(experiment, [...searchInThread(experiment, builtinCatalog)]);
+  const compute = createPointRunner(builtinCatalog);
+  const runPoint: PointRunner = (spec) => {
+    const result = finished.get(spec.id) ?? compute(spec);
+    finished.set(spec.id, result);
+    return result;
+  };
+  return createReport(experiment, [...runExperiment(experiment, builtinCatalog, { runPoint })]);
 }
 
 describe('the starting point', () => {
@@ -42,30 +68,26 @@ describe('the starting point', () => {
       assert.equal(/csv/i.test(detail), text.includes('.csv'));
     });
 
-    itLong(`${name} states its idea first, and its claims hold without a caution`, () =>
-      inFolder(texts, async ({ call }) => {
-        const { code, stdout, stderr } = await call(['run', files[0], '--format', 'json']);
-        assert.equal(code, 0, stderr);
-        const reports = stdout
-          .trim()
-          .split('\n')
-          .map((line): ExperimentReport => JSON.parse(line));
-        assert.match(String(reports[0].answer?.text), IDEAS[name].answer);
-        assert.deepEqual(reports.flatMap(cautionsOf), []);
-        assert.deepEqual(
-          reports.flatMap(({ expectations }) => expectations.filter(({ passed }) => !passed)),
-          [],
-        );
-      }),
-    );
+    itLong(`${name} states its idea first, and its claims hold without a caution`, async () => {
+      const reports = (await experimentsOf(texts, text)).map(reportOf);
+      assert.deepEqual(
+        reports.flatMap(({ failures }) => failures),
+        [],
+      );
+      assert.match(String(reports[0].answer?.text), IDEAS[name].answer);
+      assert.deepEqual(reports.flatMap(cautionsOf), []);
+      assert.deepEqual(
+        reports.flatMap(({ expectations }) => expectations.filter(({ passed }) => !passed)),
+        [],
+      );
+    });
 
     for (const [from, to] of Object.entries(IDEAS[name].switches)) {
       itLong(`${name} has a failed claim with \`${to}\``, async () => {
         assert.ok(text.includes(from));
-        const { planned, issues } = await analyzerOf(texts)(text.replace(from, to), 'file:///e.syncline');
-        assert.ok(planned, JSON.stringify(issues));
+        const experiments = await experimentsOf(texts, text.replace(from, to));
         const nBefore = text.slice(0, text.indexOf(from)).match(/^experiment /gm)?.length ?? 1;
-        const { failures, expectations } = run(planned.plan.experiments[nBefore - 1]).report;
+        const { failures, expectations } = reportOf(experiments[nBefore - 1]);
         assert.deepEqual(failures, []);
         assert.ok(expectations.some(({ passed, measured }) => passed === false && measured !== null));
       });
