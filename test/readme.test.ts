@@ -1,6 +1,7 @@
 /** The code of the README works as it says, and the extension's page shows the same code. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import type { ExperimentReport } from '../runtime/api/report.ts';
 import { inFolder } from './cli/call-cli.ts';
 import { itLong } from './size.ts';
 
@@ -34,16 +35,22 @@ describe('the README', () => {
     });
   }
 
-  for (const [file, study] of Object.entries({ 'README.md': 'study', 'examples/tour.syncline': 'training' })) {
-    itLong(`has a winner that survives tuning in the study of ${file}`, () => {
-      const page = readFileSync(file, 'utf8');
-      const text = file === 'README.md' ? blocksOf(page, 'syncline')[0] : page;
-      return inFolder({ 'a.syncline': text }, async ({ call }) => {
-        const { stdout } = await call(['run', 'a.syncline', study, '--tune', '--format', 'json']);
-        assert.match(JSON.parse(stdout).answer.text, /^After tuning, `?fewerRounds`? .*reaches a loss of 0\.7 first/);
-      });
-    });
-  }
+  itLong('has a winner that survives tuning in its study', () =>
+    inFolder({ 'a.syncline': blocksOf(readme, 'syncline')[0] }, async ({ call }) => {
+      const { stdout } = await call(['run', 'a.syncline', 'study', '--tune', '--format', 'json']);
+      assert.match(JSON.parse(stdout).answer.text, /^After tuning, `?fewerRounds`? .*reaches a loss of 0\.7 first/);
+    }),
+  );
+
+  itLong('has the study of examples/tour.syncline, so the same winner survives tuning there', () =>
+    inFolder({ ...files, 'tour.syncline': readFileSync('examples/tour.syncline', 'utf8') }, async ({ call }) => {
+      const resultsOf = async (file: string, study: string): Promise<unknown> => {
+        const { rows }: ExperimentReport = JSON.parse((await call(['run', file, study, '--format', 'json'])).stdout);
+        return rows.map(({ loss, steps, wallClock }) => [loss, steps, wallClock].map((x) => Number(x).toPrecision(8)));
+      };
+      assert.deepEqual(await resultsOf('tour.syncline', 'training'), await resultsOf('readme.syncline', 'study'));
+    }),
+  );
 
   itLong('has a written optimizer that takes as long as the built-in one', () => {
     const text = files['readme.syncline'].replace('[everyStep, fewerRounds]', '[localSteps, fewerRounds]');
