@@ -77,10 +77,13 @@ function tableOf(family: FamilyName, table: keyof typeof TABLES, isTest: boolean
 export const experimentName = (family: FamilyName, version: Version, study: StudyName): string =>
   `${family}_${version}_${study}`;
 
+export const fileOf = (version: Version): string => `${version}.syncline`;
+
 export function studyFiles(): Record<string, string> {
   const files: Record<string, string> = {};
   for (const name of ['twins.syncline', 'plugin.mjs']) files[name] = readFileSync(`test/twins/${name}`, 'utf8');
   const lines = ['import "./twins.syncline"'];
+  const experiments: Record<Version, string[]> = { builtIn: [], written: [], plugin: [] };
   for (const family of FAMILY_NAMES) {
     for (const table of Object.keys(TABLES) as (keyof typeof TABLES)[]) {
       const name = `${family}_${table}`;
@@ -92,9 +95,10 @@ export function studyFiles(): Record<string, string> {
       for (const version of VERSIONS) {
         const problem = FAMILIES[family].calls[version].replace('DATA', `${family}_${data}`);
         const name = experimentName(family, version, study as StudyName);
-        lines.push(`experiment ${name} {\n  ${text.replace('PROBLEM', problem)}\n}`);
+        experiments[version].push(`experiment ${name} {\n  ${text.replace('PROBLEM', problem)}\n}`);
       }
     }
   }
-  return { ...files, 'studies.syncline': `${lines.join('\n')}\n` };
+  for (const version of VERSIONS) files[fileOf(version)] = `${[...lines, ...experiments[version]].join('\n')}\n`;
+  return files;
 }

@@ -20,6 +20,7 @@ import {
   FAMILIES,
   FAMILY_NAMES,
   type FamilyName,
+  fileOf,
   STUDIES,
   type StudyName,
   studyFiles,
@@ -30,11 +31,13 @@ import {
 } from './studies.ts';
 
 const FILES = studyFiles();
-const OPTIONS = ['--plugin', './plugin.mjs'];
 const TEST_VALUES = 'training/test-values';
 const CONSTANT = 'training/constant';
 
 type Observations = Readonly<Record<string, unknown>>;
+
+/** With a plugin, each experiment starts a process. */
+const optionsOf = (version: Version): readonly string[] => (version === 'plugin' ? ['--plugin', './plugin.mjs'] : []);
 
 /** Twins add in different orders. */
 const rounded = (value: unknown): unknown => (typeof value === 'number' ? Number(value.toPrecision(8)) : value);
@@ -64,19 +67,11 @@ function observeReports(reportOf: (study: StudyName) => ExperimentReport): Obser
 }
 
 async function observeCommands({ call }: Folder, family: FamilyName, version: Version): Promise<Observations> {
-  const weights = await call(['weights', 'studies.syncline', experimentName(family, version, 'single'), ...OPTIONS]);
+  const [file, options] = [fileOf(version), optionsOf(version)];
+  const weights = await call(['weights', file, experimentName(family, version, 'single'), ...options]);
   const rows = Papa.parse<{ name: string; weight: string }>(weights.stdout.trim(), { header: true }).data;
   const overfit = experimentName(family, version, 'overfit');
-  const explained = await call([
-    'explain',
-    'studies.syncline',
-    overfit,
-    '--point',
-    '0',
-    '--format',
-    'json',
-    ...OPTIONS,
-  ]);
+  const explained = await call(['explain', file, overfit, '--point', '0', '--format', 'json', ...options]);
   const [{ text }] = JSON.parse(explained.stdout).points;
   return {
     weights: rows.map(({ weight }) => rounded(Number(weight))).sort(),
@@ -116,12 +111,18 @@ const BUILT_IN_DATA: Readonly<Record<FamilyName, string>> = {
 describe('twins of built-in problems', () => {
   itLong('agree in numbers, answers, notes, columns, cautions, explanations and weights', () =>
     inFolderWithSharedPlugins(FILES, async (folder) => {
-      const { stdout, stderr } = await folder.call(['run', 'studies.syncline', '--format', 'json', ...OPTIONS]);
-      assert.ok(stdout, stderr);
-      const reports = stdout
-        .trim()
-        .split('\n')
-        .map((line): ExperimentReport => JSON.parse(line));
+      const reports: ExperimentReport[] = [];
+      for (const version of VERSIONS) {
+        const { stdout, stderr } = await folder.call([
+          'run',
+          fileOf(version),
+          '--format',
+          'json',
+          ...optionsOf(version),
+        ]);
+        assert.ok(stdout, stderr);
+        for (const line of stdout.trim().split('\n')) reports.push(JSON.parse(line));
+      }
       const found = { written: new Set<string>(), plugin: new Set<string>() };
       for (const [index, family] of FAMILY_NAMES.entries()) {
         const observed: Observations[] = [];
@@ -173,7 +174,7 @@ describe('twins of built-in problems', () => {
     });
     return inFolderWithSharedPlugins({ ...FILES, ...Object.fromEntries(files) }, async ({ call }) => {
       for (const { file, twin, command = ['run', '--format', 'json'], message, reason } of probes) {
-        const { stdout, stderr } = await call([...command, file, ...(twin === 'plugin' ? OPTIONS : [])]);
+        const { stdout, stderr } = await call([...command, file, ...optionsOf(twin)]);
         assert.match(stdout + stderr, message, `${twin}: ${reason}\n${stderr}`);
       }
     });
