@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { Locator } from 'playwright-core';
+import { IS_EXHAUSTIVE } from '../size.ts';
 import { TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { fabricPanels } from './harness/fabric-panels.ts';
 import { IN_SMALL_WINDOW, openPlainPanel } from './harness/plain-panel.ts';
@@ -82,6 +83,28 @@ describe('explanations in a plain page', () => {
 });
 
 describe('explanations in the user interface', () => {
+  (IS_EXHAUSTIVE ? it : it.skip)('lead in three clicks from a slow training to the latency in its file', async () => {
+    const { page, workbench, workspace } = await beginScenario({
+      width: 1100,
+      height: 720,
+    });
+    const { panel } = fabricPanels(page, workbench, workspace.folder);
+    writeFileSync(path.join(workspace.folder, 'methods.syncline'), METHODS);
+    await workbench.openFile('methods.syncline');
+    await workbench.putCursorBehind('train', { line: 'softmaxRegression' });
+    await page.keyboard.press('F5');
+    await panel.locator('.badge[data-state=done]').waitFor();
+    await panel.locator('.figures tbody button').nth(2).click();
+    await panel.getByText('at most 40 runs').waitFor();
+    await workbench.shoot('explain-training-opened');
+    await panel.locator('.point').getByRole('button', { name: 'Explain' }).click();
+    // Each of 24 steps has 7 rounds over two cables.
+    await panel.getByText('which saves 6.72 s').waitFor();
+    await panel.getByRole('button', { name: 'latency: 0 s', exact: true }).click();
+    await page.locator('.statusbar').getByText('Ln 1, Col 63 (5 selected)').waitFor();
+    await workbench.shoot('explain-training');
+  });
+
   it('turn a flat curve into a falling one in two clicks, also after an edit and from a stored run', async () => {
     const { page, workbench, workspace } = await beginScenario({ width: 1366, height: 768 });
     const { panel } = fabricPanels(page, workbench, workspace.folder);

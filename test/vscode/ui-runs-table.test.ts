@@ -259,6 +259,7 @@ describe('the table of runs', () => {
     await table.getByText('No run matches the filter.').waitFor();
     assert.deepEqual([store.list().length, store.deleted().length], [9, 4]);
     await table.getByLabel('Filter').fill('');
+    if (IS_EXHAUSTIVE) await reload(/filter[\\"]+:[\\"]+,[\\"]+selected[\\"]+:\[\]/);
     await workbench.command('Syncline: Undo Delete Run');
     await hasRows(13);
     await unselect();

@@ -8,6 +8,7 @@ import assert from 'node:assert/strict';
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { FrameLocator, Page } from 'playwright-core';
+import { IS_EXHAUSTIVE } from '../size.ts';
 import type { Workbench } from './harness/drive-workbench.ts';
 import { comesUp } from './harness/drive-workbench.ts';
 import { createPerson, type Person } from './harness/person.ts';
@@ -161,6 +162,15 @@ describe('tasks of new users', () => {
     await person.press('F5');
     await answer(/ is best: .* days.* needs /).waitFor();
     await chart('Cost versus training time').waitFor();
+  });
+
+  (IS_EXHAUSTIVE ? it : it.skip)('trains over a network until a loss', async () => {
+    await emptyFile('train.syncline');
+    await person.complete('train', 'experiment train network');
+    await lens(/Run \(/).waitFor();
+    await person.press('F5');
+    await done();
+    await answer(/^period\s=\s16 reaches a loss of .* first/).waitFor();
   });
 
   it('mends a mistake by a quick fix, and steps a number', async () => {
