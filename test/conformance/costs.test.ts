@@ -5,7 +5,7 @@ import type { Network } from '../../runtime/api/network.ts';
 import { simulateAnalytic } from '../../runtime/engines/analytic.ts';
 import { schedule, type Values } from '../runtime/plugins/algorithms/algorithm.ts';
 import { topology } from '../runtime/plugins/topologies/topology.ts';
-import { itLong } from '../size.ts';
+import { itLong, sample } from '../size.ts';
 
 const B = 16e9;
 const L = 150e-9;
@@ -223,13 +223,20 @@ describe("agreement with the MultiTree authors' simulator on switches", () => {
 });
 
 describe('the best algorithm of the catalog', () => {
-  // tree-packing.test.ts has the mesh.
-  it('bucket on an 8 x 8 torus: 97 % of the bandwidth bound or more at 64 MiB', () => {
-    const network = topology('torus', { dims: [8, 8], ...link });
-    const S = 64 * 2 ** 20;
-    // Bytes that all ranks send, divided by all links.
-    const bound = (2 * 63 * S) / (network.shape.nLinks * B);
-    assert.equal(network.shape.nLinks, 256);
-    assert.ok(bound / time('bucket', network, {}, S) >= 0.97);
-  });
+  for (const [kind, algorithm, values] of sample(
+    [
+      ['torus', 'bucket', {}],
+      ['mesh', 'treePacking', { chunks: 405, shares: 16 }],
+    ] as const,
+    2,
+  )) {
+    it(`${algorithm} on an 8 x 8 ${kind}: 97 % of the bandwidth bound or more at 64 MiB`, () => {
+      const network = topology(kind, { dims: [8, 8], ...link });
+      const S = 64 * 2 ** 20;
+      // Bytes that all ranks send, divided by all links: 256 on the torus, 224 on the mesh.
+      const bound = (2 * 63 * S) / (network.shape.nLinks * B);
+      assert.equal(network.shape.nLinks, kind === 'torus' ? 256 : 224);
+      assert.ok(bound / time(algorithm, network, values, S) >= 0.97);
+    });
+  }
 });

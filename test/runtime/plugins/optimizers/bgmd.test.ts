@@ -1,6 +1,6 @@
 /**
- * Block coordinate geometric median descent: special cases, Lemma 1, the effect of attacks on the memory, and
- * accuracy under attack.
+ * Block coordinate geometric median descent: special cases, Lemma 1, the effect of attacks on the memory, accuracy
+ * under attack, and the benefit of the memory.
  */
 
 import assert from 'node:assert/strict';
@@ -241,6 +241,23 @@ describe('the memory of bgmd', () => {
     const krum = part('aggregator', 'krum', { faulty: 6 });
     assert.deepEqual([bears({ memory: 'median', aggregator: krum }), bears({ aggregator: krum })], [7 / 20, 0]);
   });
+
+  itLong(
+    'is necessary for small blocks: 2 % of the coordinates train as well as all of them, but not without memory',
+    () => {
+      const relative = (given: Values) =>
+        metricsOf({
+          problem: ['quadratic', { dimension: 200, condition: 10, noise: 0.1 }],
+          optimizer: ['bgmd', { lr: 0.1, share: 0.02, ...given }],
+          workers: { count: 10 },
+          steps: 600,
+        }).distance! / Math.sqrt(200);
+      const rules: readonly Values[] = [{}, { memory: 'median' }, { memory: 'none' }, { share: 1 }];
+      const [mean, median, none, full] = rules.map(relative);
+      assert(Math.max(mean, median, full) < 0.03 && none > 0.3, `${[mean, median, none, full]}`);
+      assertClose([mean, median, full], [0.0189, 0.022, 0.0167], 0.005);
+    },
+  );
 });
 
 describe('the step size of bgmd', () => {
@@ -315,17 +332,27 @@ describe('bgmd under attack', () => {
     }
     return sum / nDataSets;
   };
+  const sgd = ['sgd', {}] as const;
+  const whole = ['bgmd', { share: 1 }] as const;
+  const paper = ['bgmd', {}] as const;
+  const own = ['bgmd', { memory: 'own' }] as const;
+  const none = ['bgmd', { memory: 'none' }] as const;
   const median = ['bgmd', { share: 0.02, memory: 'median' }] as const;
 
-  // The results of the other methods are claims of `gradientAttacks` and `labels` in examples/bgmd.syncline.
+  // The results for 20 % are claims of the example.
   for (const attack of sample(['bitFlip', 'additive'], 2)) {
-    itLong(`40 % ${attack} do not prevent training with small blocks and the median memory`, () => {
-      assert(accuracy(attack, 0.4, median, 2) >= 0.98);
+    itLong(`40 % ${attack} prevent training with SGD and with the mean memory, but not with the other methods`, () => {
+      for (const rule of [sgd, paper]) assert(accuracy(attack, 0.4, rule, 2) <= 0.9);
+      for (const rule of [whole, own, none, median]) assert(accuracy(attack, 0.4, rule, 2) >= 0.98);
     });
   }
 
+  // Changed labels reduce the accuracy with the mean memory, which is still better than SGD.
   for (const [text, rule, expected] of sample(
     [
+      ['SGD', sgd, 0.68],
+      ['the geometric median', whole, 0.997],
+      ['the mean memory', paper, 0.83],
       ['the median memory', median, 0.99],
       ['small blocks without a memory', ['bgmd', { share: 0.02, memory: 'none' }], 0.71],
     ] as const,
