@@ -57,7 +57,7 @@ export function scheduled(lr: number, { descriptor, values }: BoundKind<Schedule
 export const STEP_BOUND_METRIC = {
   name: 'stepBound',
   unit: '',
-  doc: 'Stability limit of the learning rate for this optimizer and problem: at or above it, the run diverges even without gradient noise. Noise that grows with the weights can require a smaller rate. The limit takes a constant gradient staleness into account. No value if the limit is not known: for an unknown curvature, varying staleness, compression, attacks, robust aggregators, or unequal workers whose gradients are not all averaged in each step.',
+  doc: 'Stability limit of the learning rate for this optimizer and problem: at or above it, the run diverges even without gradient noise. Noise that grows with the weights can require a smaller rate. The limit takes a constant gradient staleness into account. The metric has no value if the curvature of the problem is unknown, if the staleness varies, or if the run uses compression, an attack or a robust aggregator. It also has none if the workers have different losses and do not average all gradients in each step.',
 } as const;
 
 /** Rejects a momentum of 1, which never forgets and is within the range of a fraction. */
