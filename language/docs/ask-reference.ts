@@ -54,6 +54,10 @@ export function searchReference(query: string, catalog: Catalog): string {
   const pages = entriesOf(catalog).filter(({ category }) => category !== 'type' && category !== 'variable');
   const entries = [...pages, ...parameterEntries(pages, (_, { knownAs }) => knownAs !== undefined)];
   const summaryOf = (entry: Entry) => [entry.category, entry.summary, ...otherNamesOf(entry.record ?? {})].join(' ');
+  // Among equal matches, a summary that repeats the words comes first, because they are its subject.
+  const mentions = ({ summary }: Entry): number =>
+    words.reduce((count, word) => count + summary.toLowerCase().split(word.toLowerCase()).length - 1, 0);
+  entries.sort((a, b) => mentions(b) - mentions(a));
   const search = (textOf: (entry: Entry) => string) =>
     words.length === 0 ? [] : searchWords(entries, words.join(' '), (entry) => [entry.name, textOf(entry)]);
   const found = [
