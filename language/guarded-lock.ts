@@ -19,7 +19,7 @@ export function faultLog(shared: MaybeEditor): LogFault {
   return (what, error) => {
     const connection = shared.lsp?.Connection;
     if (!connection) return false;
-    if (isPendingError(error)) return true;
+    if (isPendingError(error) || isOperationCancelled(error)) return true;
     const text = `${what}: ${(error instanceof Error && error.stack) || error}`;
     if (!said.has(text)) connection.console.error(text);
     said.add(text);

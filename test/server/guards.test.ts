@@ -1,5 +1,7 @@
 /** The language server goes on whatever fails: a check, a build, a request, or a client that refuses what it is asked for. */
 import assert from 'node:assert/strict';
+import { OperationCancelled } from 'langium';
+import { faultLog, type MaybeEditor } from '../../language/guarded-lock.ts';
 import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog, createCatalog } from '../../runtime/plugins/catalog.ts';
 import { itLong } from '../size.ts';
@@ -46,6 +48,14 @@ describe('the language server after an error', () => {
       others.join('\n'),
     );
     editor.close();
+  });
+
+  it('does not log a cancellation, which is a symbol', () => {
+    const logged: string[] = [];
+    const shared = { lsp: { Connection: { console: { error: (text: string) => logged.push(text) } } } };
+    const log = faultLog(shared as unknown as MaybeEditor);
+    assert.deepEqual([log('a request failed', OperationCancelled), log('a request failed', 'why')], [true, true]);
+    assert.deepEqual(logged, ['a request failed: why']);
   });
 
   const without = { workspace: { configuration: true } };
