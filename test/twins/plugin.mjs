@@ -64,7 +64,8 @@ function logisticLoss(scores, label) {
 }
 
 function crossEntropy(scores, label) {
-  const logSum = Math.log(scores.reduce((sum, score) => sum + Math.exp(score), 0));
+  const largest = Math.max(...scores);
+  const logSum = largest + Math.log(scores.reduce((sum, score) => sum + Math.exp(score - largest), 0));
   const loss = logSum - scores[label];
   for (const [c, score] of scores.entries()) scores[c] = Math.exp(score - logSum) - Number(c === label);
   return loss;

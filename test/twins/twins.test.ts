@@ -142,6 +142,14 @@ describe('twins of built-in problems', () => {
     }),
   );
 
+  itLong('do not recommend a learning rate at which the test loss of a written softmax overflows', () => {
+    const unstable = FILES['twins.syncline'].replace('scores - max(scores, over: columns)', 'scores');
+    return inFolderWithSharedPlugins({ ...FILES, 'twins.syncline': unstable }, async (folder) => {
+      const observed = await observeCommands(folder, 'softmax', 'written');
+      assert.match(String(observed['harmful change']), /`lr: 7.5` raises the test loss from 1.136 to NaN or infinity/);
+    });
+  });
+
   itLong('have each optional field of a built-in problem, unless a difference names it', async () => {
     const plugin = await import(pathToFileURL(path.resolve('test/twins/plugin.mjs')).href);
     const missing = { written: new Set<string>(), plugin: new Set<string>() };

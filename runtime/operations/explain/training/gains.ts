@@ -87,7 +87,7 @@ export function testHarmOf(pairs: readonly RerunPair[]): TrainingChange['testHar
   const from = sampleMean(tested.map(({ before }) => before.loss));
   const to = sampleMean(tested.map(({ after }) => after.loss));
   const margin = sampleMean(tested.map(({ before }) => before.margin));
-  return to - from > margin ? { from, to } : undefined;
+  return to - from > margin ? { from, to: Number.isFinite(to) ? to : null } : undefined;
 }
 
 /** In the steps to the higher of the two final losses. */
