@@ -41,7 +41,7 @@ export async function readMachine(
   const isTable = hasTopoMatrix(about);
   try {
     const given = await describeWith(file)(`fromFile(${source})`);
-    // This table is that of one host, and the usual NICs of the GPUs join several.
+    // This table describes one host, and the usual NICs of the GPUs join several.
     return { ...setting, about, given, isOneHost: isTable };
   } catch (error) {
     if (!(error instanceof DiagnosisError && isTable)) throw error;

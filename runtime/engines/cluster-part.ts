@@ -8,7 +8,7 @@ import { dependencies } from '../collectives/schedule/dependencies.ts';
 import { writeOut } from '../collectives/schedule/write-out.ts';
 import { simulateWritten } from './analytic.ts';
 
-/** The links of a GPU: those of its NIC, and then those inside its node. */
+/** The links of a GPU: its NIC's links, and then the links inside its node. */
 const [TO_RAIL, FROM_RAIL, TO_SWITCH, FROM_SWITCH] = [0, 1, 2, 3];
 const FIRST_INSIDE = TO_SWITCH;
 

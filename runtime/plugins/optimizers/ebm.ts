@@ -29,7 +29,7 @@ which uses exact gradients from a grid.
 
 **Validated** with true samples as particles, the gradient is exact within its standard error.
 
-**Written form** The body below includes the sampler \`svgd(lr, bandwidth: bandwidth, group: group)\`; the energy is that of the problem. With
+**Written form** The body below includes the sampler \`svgd(lr, bandwidth: bandwidth, group: group)\`; the problem defines the energy. With
 \`reset: 0\`, the weights agree within 1e-12. Resets use another random stream; a test gives both the same one.`,
   written: `/** An energy-based model (Jaini and others, 2021): contrastive divergence with a persistent chain of equivariant SVGD. */
 optimizer steinContrast(rule: optimizer, lr: positive, bandwidth: positive, group: group, reset: fraction = 0.1) {

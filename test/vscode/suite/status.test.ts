@@ -12,7 +12,7 @@ describe('status bar', () => {
   });
   afterEach(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));
 
-  it('shows a failed claim as an error, and a click opens the results, also those of a closed panel', async () => {
+  it('shows a failed claim as an error, and a click opens the results, also if their panel was closed', async () => {
     const { uri } = await openFile('status-click.syncline', SMALL.replace('efficiency <= 1', 'efficiency > 1'));
     await vscode.commands.executeCommand('syncline.runExperiment', uri, 'small');
     assert.deepEqual(api.status(), { text: '$(error) small: 1/2 claims hold', isError: true });

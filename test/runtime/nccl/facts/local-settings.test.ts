@@ -19,7 +19,7 @@ describe('the variables that only the first host gets', () => {
 });
 
 describe('the link layer of a host with one NIC of each', () => {
-  it('is that of the NIC that its channels use', () => {
+  it('comes from the NIC that its channels use', () => {
     const lines = ['NET/IB : Using [0]mlx5_0:1/RoCE [1]mlx5_2:1/IB', 'Channel 00/0 : 0[0] -> 1[0] [send] via NET/IB/1'];
     assert.equal(factsOf(lines.map((line) => `a:1:2 [0] NCCL INFO ${line}`).join('\n')).linkLayer?.value, 'InfiniBand');
   });
