@@ -19,7 +19,3 @@ export const NORMALS = KEPT + 8 * KEPT_NUMBERS;
 export const NORMALS_AT_ONCE = 1024;
 export const NORMAL_LAYERS = NORMALS + 64 + 8 * NORMALS_AT_ONCE;
 export const RESERVED = NORMALS + 32_768;
-/** Only in the memory of the workspaces: the samples of a data set, which stay between calls. */
-export const TABLE = RESERVED;
-export const TABLE_NUMBERS = 1_572_864;
-export const WORKSPACES = TABLE + 8 * TABLE_NUMBERS;

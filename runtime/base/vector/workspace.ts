@@ -4,7 +4,7 @@
  */
 import type { Numbers } from '../../api/trained-layer.ts';
 import { type Memory, memoryOfKernels } from './load-kernels.ts';
-import { RESERVED, WORKSPACES } from './reserved.ts';
+import { RESERVED } from './reserved.ts';
 
 type ArraysOf<L, T> = { readonly [K in keyof L]: T };
 
@@ -28,8 +28,7 @@ export function createWorkspace<const L extends Readonly<Record<string, number>>
     const { buffer: now } = memory();
     if (now === buffer) return arrays;
     const places: [string, number, number][] = [];
-    // The shared memory keeps the samples of a data set below its workspaces.
-    let end = memory().kernels && memory() === memoryOfKernels() ? WORKSPACES : RESERVED;
+    let end = RESERVED;
     for (const [name, length] of Object.entries(lengths)) {
       places.push([name, end, length]);
       end = Math.ceil((end + length * type.BYTES_PER_ELEMENT) / ALIGNMENT) * ALIGNMENT;

@@ -236,17 +236,6 @@ export function windows32(images: usize, rows: usize, count: i32, input: i32, ch
   windows<f32>(images, rows, count, input, channels, filter, stride, padding, isBack);
 }
 
-/** to[k] = from[indices[k]], for rows of `n` numbers of 64 bits. */
-export function gatherRows(from: usize, n: i32, indices: usize, count: i32, to: usize, rowOfTo: i32): void {
-  const row = <usize>n * 8;
-  for (let k = 0; k < count; k++, to += <usize>rowOfTo * 8) {
-    const source = from + <usize>load<u32>(indices + 4 * k) * row;
-    // The native copy has wider instructions, but its call takes as long as a short row.
-    if (n >= 48) memory.copy(to, source, row);
-    else moveRun<f64>(source, to, row, false);
-  }
-}
-
 /** to[c] += from[r][c], row after row. */
 @inline function addRows<T>(from: usize, to: usize, n: i32, nRows: i32): void {
   const row = <usize>n * sizeof<T>();

@@ -1,10 +1,10 @@
-/** Rows of data sets that are kept in the memory of the kernels, and of those that are not. */
+/** The rows that a batch gets from its data set. */
 import assert from 'node:assert/strict';
 import { createGatherRows, createStream, createWorkspace } from '../../../../runtime/base/index.ts';
 import { memoryOfKernels } from '../../../../runtime/base/vector/load-kernels.ts';
 
 describe('gathered rows', () => {
-  it('are right for consecutive and scattered rows of narrow and wide tables, before and after these are kept', () => {
+  it('are right for consecutive and scattered rows of narrow and wide tables', () => {
     for (const n of [30, 70]) {
       const numbers = new Float64Array(4800 * n).map((_, i) => i);
       const gather = createGatherRows(numbers, n);
