@@ -35,6 +35,7 @@ if TYPE_CHECKING:
 MARK = b"\x1esyncline "
 # Seconds that an interrupted run may take to finish its step, before it ends without a new checkpoint.
 MAX_WAIT = 60
+NEED_DESCRIPTION = ("describe", "resources", "inputs", "changedInput")
 HERE = os.path.dirname(os.path.abspath(__file__))
 
 
@@ -58,24 +59,51 @@ class Server:
 
     def file(self, path: str) -> syncline_source.UserFile:
         if path not in self.files:
-            # Another file may import other modules with the same names.
-            for folder in self.folders:
-                for name in syncline_source.local_modules(folder):
-                    del sys.modules[name]
-            self.folders.add(os.path.dirname(path))
-            self.files[path] = syncline_source.UserFile(path)
+            self.import_file(path)
         self.files[path].enter()
         return self.files[path]
 
+    def import_file(self, path: str) -> None:
+        descriptions = self.files.pop(path).descriptions if path in self.files else {}
+        # Another file may import other modules with the same names.
+        for folder in self.folders:
+            for name in syncline_source.local_modules(folder):
+                del sys.modules[name]
+        if descriptions:
+            gc.collect()  # Frees the weights and data of the earlier import first.
+        self.folders.add(os.path.dirname(path))
+        self.files[path] = syncline_source.UserFile(path, descriptions)
+
+    def call_first(self, path: str, arguments: dict[str, Any]) -> None:
+        if not self.files[path].call_first(arguments):
+            self.import_file(path)
+            self.files[path].call_first(arguments)
+
+    def prepare_run(self, path: str, arguments: dict[str, Any]) -> None:
+        """Gives the file the state that it has in a new process, however the previous run has ended."""
+        self.run = None  # Frees the memory of the previous model first.
+        self.files[path].shared.end_run()
+        if not self.files[path].shared.restore():
+            self.import_file(path)
+        self.call_first(path, arguments)
+        # If `model()` itself writes into shared weights, only a new import has their first values.
+        if not self.files[path].shared.restore():
+            self.import_file(path)
+            self.files[path].shared.use_for_one_run()
+
     def answer(self, path: str, name: str, request: dict[str, Any], threads: int | None = None) -> Any:
-        file = self.file(path)
+        self.file(path)
         self.use_threads(threads)
         options = {snake_case(key): value for key, value in request.items()}
         arguments = options.pop("arguments", {})
+        if name in ("open", "openDevice"):
+            self.prepare_run(path, arguments)
+        elif name in NEED_DESCRIPTION and syncline_source.key_of(arguments) not in self.files[path].descriptions:
+            self.call_first(path, arguments)
+        file = self.files[path]
         if name == "describe":
             return file.describe(arguments)
         if name == "resources":
-            file.describe(arguments)
             return self.resources(**options)
         if name == "inputs":
             return file.inputs(arguments)
@@ -95,11 +123,9 @@ class Server:
         if name == "labels":
             return syncline_source.Source(file, arguments).all_labels(**options)
         if name == "open":
-            self.run = None  # Frees the memory of the previous model first.
             self.run = syncline_run.Run(syncline_source.Source(file, arguments), self.vector, **options)
             return None
         if name == "openDevice":
-            self.run = None
             model = syncline_device.model.DeviceModel(syncline_source.Source(file, arguments), **options)
             self.run = syncline_device.session.Session(model)
             return None

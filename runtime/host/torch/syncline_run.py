@@ -42,6 +42,11 @@ def hash_of_saved(file: str) -> str | None:
     return None
 
 
+def initial_module(source: Source, seed: int) -> torch.nn.Module:
+    with source.file.shared.suspended():
+        return source.create_model(seed, None).module
+
+
 class Run:
     """The model of one training run. Each worker has its own state, such as the statistics of batch norm."""
 
@@ -66,8 +71,9 @@ class Run:
         self.device = device
         self.batches = Batches(source.data.train, batch, accumulation, workers, parts)
         self.model = source.create_model(seed, device)
+        source.file.shared.protect(self.model.module)
         self.parameters = list(self.model.trained.values())
-        self.state = ModelState(self.model.module, lambda: source.create_model(seed, None).module)
+        self.state = ModelState(self.model.module, lambda: initial_module(source, seed))
         # By worker: the state that differs from the initial one, and the seed of the batch that changed it last.
         self.buffers: dict[int, dict[str, Any]] = {}
         self.last_seeds: dict[int, int] = {}
@@ -119,8 +125,11 @@ class Run:
         return time.perf_counter()
 
     def start(self, seed: int) -> None:
-        is_own = seed == self.seed and not self.buffers
-        self.store(self.parameters if is_own else self.source.create_model(seed, None).trained.values())
+        if seed == self.seed and not self.buffers:
+            self.store(self.parameters)
+            return
+        with self.source.file.shared.suspended():
+            self.store(self.source.create_model(seed, None).trained.values())
 
     def save_weights(self, file: str) -> str:
         """Returns the path, which gets a suffix if the file has the weights of a run with other inputs."""

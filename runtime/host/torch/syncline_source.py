@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import hashlib
 import inspect
 import json
@@ -18,6 +19,7 @@ from syncline_loss import labels_in, scores_in
 from syncline_model import ModelFile, UserModel
 from syncline_probe import check_modes, check_shared_state
 from syncline_random import seed_all
+from syncline_shared import SharedState
 from syncline_state import is_plain
 
 # The number of samples whose labels tell classes from real numbers.
@@ -54,12 +56,15 @@ def vector_type(parameters: Any) -> Any:
 
 
 class UserFile(ModelFile):
-    """A user's file with its descriptions and inputs. It is imported once."""
+    """A user's file with its descriptions and inputs. It is imported again only if its state cannot be restored."""
 
-    def __init__(self, path: str) -> None:
+    def __init__(self, path: str, descriptions: Mapping[str, dict[str, Any]] | None = None) -> None:
         super().__init__(path)
+        self.shared = SharedState(self.module)
+        # The arguments for which this import has been described, as JSON, the latest last.
+        self.called: list[str] = []
         self.loaded: tuple[dict[str, Any], Data] | None = None
-        self.descriptions: dict[str, dict[str, Any]] = {}
+        self.descriptions = dict(descriptions or {})
         self.labels: dict[bool, list[float]] = {}
         # By the arguments of `data()`.
         self.data_hashes: dict[str, dict[str, str]] = {}
@@ -110,18 +115,37 @@ class UserFile(ModelFile):
         """Syncline 0.6 hashed weights without a call of `train()`, and without the seed that its runs had on a GPU."""
 
         def hash_for(device_seed: int) -> str:
-            module = self.create_module(arguments, 0, device_seed)
-            module.eval()
-            return identity_of("", filter(is_plain, module.parameters()))
+            with self.shared.suspended():
+                module = self.create_module(arguments, 0, device_seed)
+                module.eval()
+                return identity_of("", filter(is_plain, module.parameters()))
 
         first = hash_for(0)
         return first == stored or first != hash_for(1)
 
     def describe(self, arguments: Mapping[str, Any]) -> dict[str, Any]:
-        key = json.dumps(arguments, sort_keys=True)
-        if key not in self.descriptions:
-            self.descriptions[key] = Source(self, arguments).describe()
-        return self.descriptions[key]
+        if key_of(arguments) not in self.descriptions:
+            self.call_first(arguments)
+        return self.descriptions[key_of(arguments)]
+
+    def call_first(self, arguments: Mapping[str, Any]) -> bool:
+        """Describes the model, as every process does before it runs one. `False` if this needs a new import."""
+        key = key_of(arguments)
+        if self.shared.includes_call and self.called[-1] != key:
+            return False
+        if key in self.called:
+            return True
+        with self.shared.suspended() as is_restored:
+            if is_restored:
+                source = Source(self, arguments)
+                with self.shared.first_call():
+                    self.descriptions[key] = source.describe()
+                self.called.append(key)
+        return is_restored
+
+
+def key_of(arguments: Mapping[str, Any]) -> str:
+    return json.dumps(arguments, sort_keys=True)
 
 
 class Source:
@@ -267,13 +291,11 @@ class Source:
                     width = len(weight) if weight.dim() > 2 else result.shape[-1]
                     multiplications += weight.numel() * result.numel() // max(1, width) if weight.dim() > 1 else 0
 
-        try:
+        # The loss may need a GPU or a larger batch. If it is wrong, the runs report that.
+        with contextlib.suppress(Exception), contextlib.ExitStack() as hooks:
             for module in model.module.modules():
-                module.register_forward_hook(count)
+                hooks.enter_context(module.register_forward_hook(count))
             self.loss(model.module, model.example(self.spaced(1)))
-        except Exception:
-            # The loss may need a GPU or a larger batch. If it is wrong, the runs report that.
-            pass
         return scores, multiplications, activation_bytes
 
     def evaluate_examples(self, model: UserModel, size: int, seed: int = 0) -> dict[str, float]:
