@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, realpathSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
+import { variablesReadBy } from '../../runtime/host/plugins/read-variables.ts';
 import { createModuleFinder } from '../../runtime/host/plugins/required-modules.ts';
 import { changedModuleIn, createModuleLogger } from '../../runtime/host/runs/module-log.ts';
 import { packageHashes } from '../../runtime/host/runs/package-hashes.ts';
@@ -66,6 +67,39 @@ async function assertContinued({ call, store, path: root }: Project, notice: Reg
     );
   }
 }
+
+describe('an environment variable that a plugin reads', () => {
+  const NAME = 'SYNCLINE_TEST_FACTOR';
+  afterEach(() => delete process.env[NAME]);
+
+  itLong('makes a continued run start again after a change', () =>
+    inProject(async (project) => {
+      writeOwnPlugin(project, `Number(process.env.${NAME} ?? 1)`);
+      await runHalf(project);
+      process.env[NAME] = '5';
+      await assertContinued(project, new RegExp(`process.env.${NAME} has changed`), 5);
+    }),
+  );
+
+  it('changes the key of cached points, however it is read, while other variables do not', () => {
+    const keysOf = (code: string): number => {
+      const keys = ['1', '5'].map((value) => {
+        process.env[NAME] = value;
+        return JSON.stringify(variablesReadBy(code));
+      });
+      return new Set(keys).size;
+    };
+    const reading = [
+      `process.env.${NAME}`,
+      `process?.env?.['${NAME}']`,
+      'process.env[name]',
+      'const { env } = process;',
+    ];
+    for (const code of reading) assert.equal(keysOf(code), 2, code);
+    for (const code of ['process.env.NODE_ENV', '// A Gaussian process.', 'const id = process.pid'])
+      assert.equal(keysOf(code), 1, code);
+  });
+});
 
 describe('a changed plugin package', () => {
   itLong('makes an unfinished and a finished run start again, once', () =>

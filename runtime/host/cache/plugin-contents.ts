@@ -1,9 +1,13 @@
-/** A hash of all files of the plugins of a run. After a change of any file, stored points are not reused. */
+/**
+ * A hash of all files of the plugins of a run, and of the environment variables that they read. After a change of any,
+ * stored points are not reused.
+ */
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { types } from 'node:util';
+import { variablesReadBy } from '../plugins/read-variables.ts';
 import type { RequiredModule } from '../plugins/required-modules.ts';
 
 /** Modules that give code access to data outside of its own files. */
@@ -25,8 +29,10 @@ export function contentsOf(urls: readonly string[], required: readonly RequiredM
       // Archives and copies set the time of modification, which can be any date.
       if (statSync(file).ctimeMs >= performance.timeOrigin) return undefined;
       const text = readFileSync(file);
-      if (OUTSIDE.test(text.toString('latin1'))) return undefined;
+      const code = text.toString('latin1');
+      if (OUTSIDE.test(code)) return undefined;
       hash.update(createHash('sha256').update(text).digest());
+      hash.update(JSON.stringify(variablesReadBy(code)));
     }
   } catch {
     return undefined;

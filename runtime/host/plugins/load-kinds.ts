@@ -2,6 +2,7 @@
 import type { Catalog } from '../../api/descriptor.ts';
 import type { PluginRef } from '../../api/plugin.ts';
 import { builtinCatalog } from '../../plugins/catalog.ts';
+import { withOwnSamples } from '../../sdk/own-samples.ts';
 import { guarded, guardedFunction, type Watch } from '../../sdk/validation/guard.ts';
 import { PluginFault } from '../../sdk/validation/plugin-fault.ts';
 import { catalogWith, type KindsOfPlugin } from './catalog-with.ts';
@@ -30,7 +31,7 @@ export async function loadKinds(refs: readonly PluginRef[], watch: Watch): Promi
       const { kinds, functions } = await loader.load(ref).finally(() => watch.exit());
       plugins.push({
         key: ref,
-        kinds: kinds.map((kind) => guarded(kind, ref.module, watch)),
+        kinds: kinds.map((kind) => withOwnSamples(guarded(kind, ref.module, watch))),
         functions: functions.map((fn) => guardedFunction(fn, ref.module, watch)),
       });
     } catch (error) {
@@ -38,6 +39,7 @@ export async function loadKinds(refs: readonly PluginRef[], watch: Watch): Promi
       reasons.push(`plugin \`${ref.module}\`: ${error.message}`);
     }
   }
-  const { catalog } = catalogWith(builtinCatalog, plugins, () => reasons[0]);
+  const builtin = { ...builtinCatalog, kinds: builtinCatalog.kinds.map(withOwnSamples) };
+  const { catalog } = catalogWith(builtin, plugins, () => reasons[0]);
   return { catalog, files: reasons.length === 0 ? loader.allFiles() : undefined, required };
 }

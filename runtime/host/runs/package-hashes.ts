@@ -1,6 +1,7 @@
 /**
  * Identifies the installed packages of a run's plugins. The hash of their `RunInput` covers only imported modules, not
- * data, WebAssembly, or what they load with `require`.
+ * data, WebAssembly, or what they load with `require`. The environment variables that the plugins' own files read are
+ * listed with them, because they are not stored either.
  */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
@@ -10,6 +11,7 @@ import * as v from 'valibot';
 import type { RunInput } from '../../api/run-input.ts';
 import { sha256 } from '../cache/sha256.ts';
 import { readPlain, statOf } from '../files/plain-files.ts';
+import { variablesReadBy } from '../plugins/read-variables.ts';
 import { type PastRun, parseJson } from './past-run.ts';
 
 /** Larger files are identified by their size. */
@@ -25,8 +27,12 @@ const known = new Map<string, { readonly stamp: string; readonly hash: string }>
 /** `PastRun.packages` for the inputs of `file`. */
 export function packageHashes(file: string, inputs: readonly RunInput[] = []): PastRun['packages'] {
   const entries = inputs
-    .filter(({ role, hash }) => role === 'plugin' && hash !== undefined)
-    .map((input) => [input.path, hashOfPackage(path.resolve(path.dirname(file), input.path))]);
+    .filter(({ role }) => role === 'plugin')
+    .flatMap((input) =>
+      input.hash === undefined
+        ? Object.entries(variablesReadBy(input.text ?? ''))
+        : [[input.path, hashOfPackage(path.resolve(path.dirname(file), input.path))]],
+    );
   return entries.length > 0 ? Object.fromEntries(entries) : undefined;
 }
 

@@ -91,7 +91,7 @@ const schema = v.object({
   reusedFrom: v.optional(list(v.string())),
   /** A sentence about the long runs that the store has removed at the end of this one. */
   evicted: v.optional(v.string()),
-  /** The hashes of the installed packages of its plugins, by their paths in `inputs`. Absent up to 0.7.0. */
+  /** The hashes of the installed packages of its plugins, by their paths in `inputs`, and of the variables that plugins read. Absent up to 0.7.0. */
   packages: v.optional(v.record(v.string(), v.string())),
   /** A module of its plugins that has changed since its records were computed. Kept until they are replaced. */
   changedModule: v.optional(v.string()),
