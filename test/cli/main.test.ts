@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundle } from '../bundles.ts';
 import { itLong } from '../size.ts';
@@ -75,16 +76,21 @@ describe('the process of the command line', () => {
   }
 
   if (process.platform !== 'win32') {
-    itLong('exits with 130 after Ctrl-C during a training in its own process', () =>
-      inFolder({ 'short.syncline': SHORT_TRAININGS }, async ({ path: folder }) => {
-        const file = path.join(folder, 'short.syncline');
-        const { child, texts, closed } = start(['run', file, '--jobs', '1', '--fresh', '--format', 'jsonl']);
-        child.stdout.on('data', () => {
-          if (!child.killed && texts.stdout.includes('"summary"')) child.kill('SIGINT');
-        });
-        assert.deepEqual(await closed, [130, null], texts.stderr);
-      }),
-    );
+    for (const [signal, expected] of [...handled, ['SIGHUP', 129]] as const) {
+      itLong(`writes the finished points of a training in its own process after ${signal}`, () =>
+        inFolder({ 'short.syncline': SHORT_TRAININGS }, async ({ path: folder }) => {
+          const [file, out] = [path.join(folder, 'short.syncline'), path.join(folder, 'out')];
+          const flags = ['--jobs', '1', '--fresh', '--format', 'jsonl', '--out', out];
+          const { child, texts, closed } = start(['run', file, ...flags]);
+          child.stdout.on('data', () => {
+            if (!child.killed && texts.stdout.includes('"summary"')) child.kill(signal);
+          });
+          assert.deepEqual(await closed, [expected, null], texts.stderr);
+          const { rows } = JSON.parse(readFileSync(path.join(out, 'short.json'), 'utf8'));
+          assert.equal(rows.length, texts.stdout.split('"type":"summary"').length - 1);
+        }),
+      );
+    }
   }
 
   it('ends at once if it is interrupted before a run', () =>

@@ -36,6 +36,7 @@ async function run(
   more: Partial<RunRequest> = {},
   now = () => 0,
   onProgress = () => {},
+  maxBlocked?: number,
 ) {
   const asked: string[] = [];
   const apart: Runner = {
@@ -63,7 +64,7 @@ async function run(
     longRuns.push('start');
     return () => longRuns.push('end');
   };
-  const options = { placementOf: () => placement, clock: { now }, openStore: opened, onLongRun };
+  const options = { placementOf: () => placement, clock: { now }, maxBlocked, openStore: opened, onLongRun };
   const end = await runHereIfShort(apart, options).run(request, {
     onRecord: (each) => records.push(each),
     onUnderway({ runs }) {
@@ -149,6 +150,11 @@ describe('a run in the current process', () => {
     } finally {
       rmSync(folder, { recursive: true });
     }
+  });
+
+  it('leaves a point to another process if it would keep signals waiting', async () => {
+    const { records, isApart } = await run(LONG, 'here', {}, undefined, undefined, 20);
+    assert.deepEqual([records.map(({ type }) => type), isApart], [['header'], true]);
   });
 
   it('ends at Ctrl-C while the thread is busy', async function () {
