@@ -17,7 +17,7 @@ import {
 import { createEnergy } from './energy-network/energy.ts';
 import { normalDivergenceOf } from './energy-network/normal-divergence.ts';
 import { notesOnTarget } from './energy-network/target-notes.ts';
-import { likelihoodOf } from './shared/likelihood.ts';
+import { entropyOf, likelihoodOf } from './shared/likelihood.ts';
 
 /** Multiplications per neuron and point, with derivative; a hyperbolic tangent counts as ten. */
 const PER_NEURON = 15;
@@ -122,6 +122,7 @@ means over true samples and over particles, as in the authors' program.
       },
     };
     const likelihood = likelihoodOf(onGrid, shares);
+    const entropy = entropyOf(density);
     const normalDivergence = normalDivergenceOf(shares);
     return {
       dimension: 4 * hidden,
@@ -140,7 +141,7 @@ means over true samples and over particles, as in the authors' program.
       gradient: (x, out) => likelihood.gradient(x, out),
       measure(x) {
         const divergence = likelihood.divergence(x);
-        return { loss: divergence + likelihood.entropy, divergence, normalDivergence };
+        return { loss: divergence + entropy, divergence, normalDivergence };
       },
     };
   },

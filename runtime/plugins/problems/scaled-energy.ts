@@ -9,7 +9,7 @@ import {
   modelledFacts,
   sharesOf,
 } from '../../training/index.ts';
-import { likelihoodOf } from './shared/likelihood.ts';
+import { entropyOf, likelihoodOf } from './shared/likelihood.ts';
 
 /** Multiplications per grid point for its energy and weight; an exponential function counts as ten. */
 const PER_POINT = 12;
@@ -90,6 +90,7 @@ same mean under the model, also summed over the grid; with \`ebm\`, a sampler es
       },
     };
     const likelihood = likelihoodOf(onGrid, shares);
+    const entropy = entropyOf(density);
     return {
       dimension: 1,
       energy,
@@ -97,7 +98,7 @@ same mean under the model, also summed over the grid; with \`ebm\`, a sampler es
       gradient: (x, out) => likelihood.gradient(x, out),
       measure(x) {
         const divergence = likelihood.divergence(x);
-        return { loss: divergence + likelihood.entropy, divergence, theta: x[0] };
+        return { loss: divergence + entropy, divergence, theta: x[0] };
       },
     };
   },

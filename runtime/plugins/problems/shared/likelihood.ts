@@ -3,7 +3,7 @@
  * `mean of E + log sum exp(-E)`, the cross-entropy up to the constant of the grid. Also its exact gradient, which
  * otherwise needs a sampler.
  */
-import type { Shares } from '../../../training/index.ts';
+import { type densityOf, type Shares, sharesOf } from '../../../training/index.ts';
 
 /** The energy at the points of a grid, by their index. */
 export interface EnergyOnGrid {
@@ -13,18 +13,15 @@ export interface EnergyOnGrid {
 }
 
 export interface Likelihood {
-  /** The loss minus the entropy of the density on the grid: the Kullback-Leibler divergence, 0 for a perfect model. */
+  /** The Kullback-Leibler divergence on the grid, which is 0 for a perfect model. */
   divergence(x: Float64Array): number;
-  /** Entropy of the density on the grid. */
-  readonly entropy: number;
   gradient(x: Float64Array, out: Float64Array): void;
 }
 
 export function likelihoodOf(energy: EnergyOnGrid, { shares }: Pick<Shares, 'shares'>): Likelihood {
   const n = shares.length;
   const energies = new Float64Array(n);
-  let entropy = 0;
-  for (let i = 0; i < n; i++) if (shares[i] > 0) entropy -= shares[i] * Math.log(shares[i]);
+  const entropy = entropyOfShares(shares);
 
   /** Writes `energies` and returns log sum exp(-E). */
   function logPartition(x: Float64Array): number {
@@ -38,7 +35,6 @@ export function likelihoodOf(energy: EnergyOnGrid, { shares }: Pick<Shares, 'sha
     return Math.log(sum) - lowest;
   }
   return {
-    entropy,
     divergence(x) {
       const log = logPartition(x);
       let mean = 0;
@@ -51,4 +47,36 @@ export function likelihoodOf(energy: EnergyOnGrid, { shares }: Pick<Shares, 'sha
       for (let i = 0; i < n; i++) energy.addSlope(x, i, shares[i] - Math.exp(-energies[i] - log), out);
     },
   };
+}
+
+function entropyOfShares(shares: Float64Array): number {
+  let entropy = 0;
+  for (const share of shares) if (share > 0) entropy -= share * Math.log(share);
+  return entropy;
+}
+
+/** Points per side of the grids on which the entropy of a density is integrated. */
+const COARSEST = 24;
+const FINEST = 768;
+/** In nats. */
+const ENTROPY_TOLERANCE = 1e-3;
+/** A grid on which the density integrates to 1 within this resolves its modes, and needs no finer one to confirm it. */
+const MASS_TOLERANCE = 1e-6;
+
+/**
+ * The differential entropy in nats, which a cross-entropy adds to the divergence. A cell with the share `s` and the area
+ * `a` has the density `s / a`, so this is the entropy of the shares plus `log a`. It is a property of the target, so it
+ * does not use the model's grid, whose cells can be wider than a mode. Its own grid is refined until the value settles.
+ */
+export function entropyOf(density: ReturnType<typeof densityOf>): number {
+  let coarser = Number.NaN;
+  for (let perSide = COARSEST; ; perSide *= 2) {
+    const { points, heights, shares } = sharesOf(density, perSide);
+    const area = (points[1][0] - points[0][0]) ** 2;
+    const mass = heights.reduce((sum, height) => sum + area * Math.exp(height), 0);
+    const entropy = entropyOfShares(shares) + Math.log(area);
+    const hasSettled = Math.abs(mass - 1) < MASS_TOLERANCE || Math.abs(entropy - coarser) < ENTROPY_TOLERANCE;
+    if (hasSettled || perSide >= FINEST) return entropy;
+    coarser = entropy;
+  }
 }

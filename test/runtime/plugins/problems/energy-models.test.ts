@@ -102,6 +102,23 @@ describe('energy-based models', () => {
     assert(measureAt([0.9]).divergence! > 1e-3 && measureAt([1.1]).divergence! > 1e-3);
   });
 
+  it('have the entropy of the target as the difference of loss and divergence, on every grid', () => {
+    const mixture = builtinCatalog.find('problem', 'gaussianMixture')!;
+    // Four normal densities with the variance 0.09 that do not overlap.
+    const of = bound(mixture, { modes: 4, radius: 3, radial: 0.09, tangential: 0.09 });
+    const entropy = Math.log(4) + Math.log(2 * Math.PI * Math.E * 0.09);
+    const models: readonly (readonly [string, Values, readonly number[]])[] = [
+      ['scaledEnergy', { grid: 16 }, [1]],
+      ['scaledEnergy', { grid: 96 }, [0.5]],
+      ['energyNetwork', { hidden: 1, grid: 24, base: 1 }, [1, 0, 0, 0.1]],
+      ['energyNetwork', { hidden: 1, grid: 24, base: 8 }, [1, 0, 0, 0.1]],
+    ];
+    for (const [name, given, x] of models) {
+      const { loss, divergence } = problem(name, { of, ...given }).measureAt(x);
+      assert(Math.abs(loss! - divergence! - entropy) < 1e-3, `${name}: ${loss! - divergence!}, not ${entropy}`);
+    }
+  });
+
   it('need a two-dimensional density with exact samples', () => {
     const kind = builtinCatalog.find('problem', 'energyNetwork')!;
     const found = (of: string, given: Values = {}) => {
