@@ -5,7 +5,6 @@
 
 import type { AstNode, LangiumDocument } from 'langium';
 import type { Place, PlannedFile, StoppedExperiment } from '../runtime/api/plan.ts';
-import { IMPORTED_SYNTAX, unreadableNames } from './broken-imports.ts';
 import * as ast from './generated/ast.ts';
 import { piecesOf } from './incremental/blocks.ts';
 import { type ElaboratedFile, plannedFile, sourceRange } from './semantics/elaborate-file.ts';
@@ -22,6 +21,7 @@ interface FoundError {
   readonly place: Place;
   /** See `DiagnosticData`. */
   readonly stops?: string;
+  readonly unreadable?: readonly string[];
 }
 
 const KEYWORDS = 'topology|algorithm|workload|problem|optimizer|workers|let|fn';
@@ -49,9 +49,8 @@ export function partialPlan(
     const offset = textDocument.offsetAt({ line, character });
     if (error.stops !== undefined)
       return { error, nodes: model.declarations.filter((one) => ast.isExperiment(one) && one.name === error.stops) };
+    if (error.unreadable) return { error, nodes: [], names: error.unreadable };
     const before = pieces.findLast((piece) => startOf(piece) <= offset);
-    if (error.code === IMPORTED_SYNTAX && ast.isImport(before))
-      return { error, nodes: [], names: [...unreadableNames(before)] };
     const isInside = offset < (before?.$cstNode?.end ?? 0);
     const meant = isInside ? null : MEANT_AS_DECLARATION.exec(headAbove(text, offset, before?.$cstNode?.end ?? 0));
     const named = ast.isImport(before) ? before.names.find((name) => startOf(name) === offset) : undefined;

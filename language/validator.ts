@@ -64,6 +64,8 @@ export interface DiagnosticData {
   readonly needsSetup?: true;
   /** The name of the only experiment that an error in a body stops. */
   readonly stops?: string;
+  /** See `SpottedIssue`. */
+  readonly unreadable?: readonly string[];
 }
 
 export function checkModel(
@@ -119,13 +121,14 @@ export function messageOf({ message, hint }: Pick<SpottedIssue, 'message' | 'hin
 }
 
 function infoOf(issue: SpottedIssue): DiagnosticInfo<AstNode> {
-  const { spot, code, message: text, hint, fixes, related = [], needsSetup, isFaded, stops } = issue;
+  const { spot, code, message: text, hint, fixes, related = [], needsSetup, isFaded, stops, unreadable } = issue;
   const data: DiagnosticData = {
     code,
     hint,
     fixes: fixes ?? [],
     ...(needsSetup && { needsSetup }),
     ...(isExperiment(stops) && { stops: stops.name }),
+    ...(unreadable && { unreadable }),
   };
   const relatedInformation = related.flatMap(({ node, message }) => {
     const range = (GrammarUtils.findNodeForProperty(node.$cstNode, 'name') ?? node.$cstNode)?.range;

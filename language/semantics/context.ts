@@ -40,6 +40,8 @@ export interface SpottedIssue extends Issue {
   readonly related?: readonly { readonly node: AstNode; readonly message: string }[];
   /** For an error in a body that only this experiment causes. Others that use the body still run. */
   readonly stops?: AstNode;
+  /** For a syntax error in an imported file: its declarations that no experiment may use. */
+  readonly unreadable?: readonly string[];
   /** Whether the text may be correct, but a data set, a plugin or PyTorch is not available on this machine. */
   readonly needsSetup?: boolean;
   /** Whether the marked text has no effect, so that editors fade it. */

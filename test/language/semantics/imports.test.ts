@@ -103,11 +103,17 @@ describe('imports', () => {
       'optimizer mine(lr: real) = sgd(lr)',
       'optimizer mine {\n  x -= gradient\n  x = x *\n}',
       'let rate = 0.1 0.2\noptimizer mine = sgd(rate)',
-    ]) {
+      'optimizer mine {\n  x -= gradient\n  x = x * (1 - 0.1))\n  x *= 0.5\n}',
+      'optimizer mine {\n  if step > 0 { x -= gradient } }\n  x *= 0.5\n}',
+      'optimizer other {\n  x -= gradient\nlet rate = 0.1\noptimizer mine = sgd(rate)',
+      'let (rate, other) = (0.1, 0.2) )\noptimizer mine = sgd(rate)',
+      'let other = 1 optimizer mine { x -= gradient) x *= 0.5 }',
+    ].flatMap((text) => [text, text.replace(/^/gm, '  '), text.replace(/^ +/gm, '')])) {
       const { issues, partial } = await analyzeFiles(main, { 'clusters.syncline': CLUSTERS + broken });
       assert.deepEqual(
         issues.map(({ code, severity }) => [code, severity]),
         [['import/syntax', 'error']],
+        broken,
       );
       assert.deepEqual(
         partial?.planned.plan.experiments.map(({ name }) => name),
