@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import datetime
 import operator
 import os
 import warnings
@@ -83,13 +84,19 @@ def standardization(
 
 
 def _csv_of(frame: pd.DataFrame) -> str:
-    """Durations are written with their unit, as they are read from Parquet files."""
+    """Durations and times of day are written in seconds, as they are read from Parquet files."""
     written = frame.copy(deep=False)
     for index, dtype in enumerate(frame.dtypes):
         if pd.api.types.is_timedelta64_dtype(dtype):
             seconds = frame.iloc[:, index].dt.total_seconds()
             written.isetitem(index, seconds.map("{} s".format, na_action="ignore"))
+        elif pd.api.types.infer_dtype(frame.iloc[:, index], skipna=True) == "time":
+            written.isetitem(index, frame.iloc[:, index].map(_since_midnight, na_action="ignore"))
     return written.to_csv(index=False)
+
+
+def _since_midnight(time: datetime.time) -> str:
+    return f"{3600 * time.hour + 60 * time.minute + time.second}.{time.microsecond:06} s"
 
 
 def _table(

@@ -1,5 +1,6 @@
 """The weights, predictions and particles of runs as data frames, against NumPy."""
 
+import datetime
 import pickle
 import tempfile
 import unittest
@@ -55,6 +56,14 @@ class Models(unittest.TestCase):
         self.assertEqual(caught.filename, __file__)
         filled = rows.fillna(self.table.mean()).assign(intercept=1)
         np.testing.assert_allclose(predicted, filled[self.of_file.name] @ self.of_file.coefficient.to_numpy())
+
+    def test_read_times_of_day_in_seconds(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "t.csv").write_text("start,y\n" + "".join(f"{900 * k} s,{k}\n" for k in range(20)))
+            Path(folder, "fit.syncline").write_text(FIT)
+            rows = pd.DataFrame({"start": [datetime.time(1, 30), datetime.time(0, 22, 30)]})
+            predicted = syncline.predictions(Path(folder, "fit.syncline"), lr=0.5, on=rows).prediction
+        np.testing.assert_allclose(predicted, [6, 1.5])
 
     def test_take_a_single_row(self) -> None:
         features = syncline.standardization(self.runs.iloc[1])

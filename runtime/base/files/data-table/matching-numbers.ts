@@ -53,6 +53,7 @@ export function createNumberMatcher(
   training: DataTable,
   table: DataTable,
   matches: ReadonlyMap<TableColumn, TableColumn>,
+  isFrame = false,
 ): (column: TableColumn) => MatchedNumbers {
   const ofTable = decimalMarkOf(training);
   const trainedMark = (column: TableColumn): DecimalMark | undefined =>
@@ -70,7 +71,9 @@ export function createNumberMatcher(
     checkUnits(trained, match, amounts, table.lines);
     const read = (mark: DecimalMark): MatchedNumbers['numbers'] =>
       amounts.map((amount) => amountValue(amount, mark, headerUnit(match) ?? headerUnit(trained)));
-    const certain = evident.get(column) ?? changed;
+    // A data frame writes its numbers with decimal points. Only a column of text can have commas.
+    const hasPoints = isFrame && !match.cells.some((cell) => cell.includes(','));
+    const certain = hasPoints ? '.' : (evident.get(column) ?? changed);
     if (certain) return { numbers: read(certain) };
     const mark = trainedMark(column) ?? markOfColumn(withAmounts(table, match)) ?? '.';
     const thousands = mark === '.' ? ',' : '.';

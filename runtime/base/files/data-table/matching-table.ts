@@ -43,7 +43,7 @@ export function readMatchingTable(text: string, training: TrainingColumns): Matc
     return {
       table,
       cellsOf: (column) => matches.get(column)?.cells,
-      numbersOf: createNumberMatcher(first, table, matches),
+      numbersOf: createNumberMatcher(first, table, matches, training.isFrame),
     };
   }
   if (training.isFrame) return matching(readFrame(text, first.hasHeader, missing));

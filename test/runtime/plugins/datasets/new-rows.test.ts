@@ -34,6 +34,13 @@ describe('new rows', () => {
       [3, 0, 0, 1],
     ]));
 
+  it('of a data frame have decimal points, also if the training table has commas', () => {
+    for (const training of ['n;y\n1,5;2,5\n2;3\n4;1', 'n,y\n"1,5","2,5"\n2,3\n4,1']) {
+      const { samples, notes } = encodeNewRows(choiceOf(training), 'n\n1.125\n', true);
+      assert.deepEqual([[...samples.features], notes], [[1.125], []]);
+    }
+  });
+
   it('of a data frame are all samples, also if they look like gaps, comments or sums', () => {
     const rows = featuresOf(LIFTS, 'word,n\nTrue,1\n,\n# x,2\nword,n\nTotal,3\n,\n', true);
     assert.deepEqual(
