@@ -60,6 +60,13 @@ describe('the budget of a trial run', () => {
       assert.deepEqual(await messagesOf(withCount(100_000)), []);
     });
 
+  it('counts the vectors of joined lists', async () => {
+    const doubling = (n: number) =>
+      failingAt(2, `let past = [x]\nfor k in 1 .. ${n} { past = past + past }\nx -= 1e-9 * past[0]`, 'quadratic([1])');
+    assert.deepEqual(await messagesOf(doubling(3)), ['the weights are NaN from step 3']);
+    assert.deepEqual(await messagesOf(doubling(18)), []);
+  });
+
   it('counts the statements of a written loss', async () => {
     const withCount = (n: number) => `
       problem slow {

@@ -5,6 +5,7 @@ import type { Frame } from '../../../base/compiler/interpreter.ts';
 import { keptCopy } from '../../../base/compiler/list-memory.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { partsOf } from '../../../base/expr/walk.ts';
+import { spendWork } from '../../../base/numbers/work-limit.ts';
 import { byComponent } from '../loops/by-component.ts';
 import { splitFormula } from '../loops/formula.ts';
 import type { InstructionOf } from '../program.ts';
@@ -17,6 +18,9 @@ import type { Machine } from './machine.ts';
 /** Changes the target in the frame of one worker. */
 export type Write = (frame: Frame) => void;
 
+/** The work of adding a vector to a list, without its components. `past + past` doubles their number in one statement. */
+const NEW_VECTOR_WORK = 200;
+
 export function compileSet(instruction: InstructionOf<'set'>, machine: Machine): Write {
   const { target, value } = instruction;
   const slot = machine.slot(target);
@@ -25,6 +29,7 @@ export function compileSet(instruction: InstructionOf<'set'>, machine: Machine):
   if (target.form === 'vectors') {
     return (frame) => {
       const [list, items] = [frame[slot] as Tensor[], compute(frame) as readonly Tensor[]];
+      if (items.length > list.length) spendWork((items.length - list.length) * NEW_VECTOR_WORK);
       for (const [i, item] of items.entries()) list[i] = copyInto(list[i] ?? createTensor(), item);
       for (const { data } of list.splice(items.length)) release(data);
     };
