@@ -4,6 +4,7 @@ import { type Environment, UsageError } from '../driver/environment.ts';
 import { formatIssues, issuesAsJson } from '../driver/format-issues.ts';
 import {
   chooseTraining,
+  correctionsOf,
   plannedTraining,
   type StoredPlan,
   type TrainingSource,
@@ -43,8 +44,8 @@ export async function modelTable(
       axes,
       columns,
       rows: rows.map((cells) => Object.fromEntries(columns.map((name, i) => [name, cells[i]]))),
-      notes,
-      warnings,
+      notes: [...correctionsOf(training), ...notes],
+      warnings: [...correctionsOf(training), ...warnings],
       toCsv: () => csvText([columns, ...rows], '\n'),
     };
   }

@@ -137,7 +137,7 @@ export interface RunTable {
   readonly rows: readonly Row[];
   /** Sentences on how to read the table. */
   readonly notes: readonly string[];
-  /** The `notes` on cells and lines of new rows that were filled in or ignored. */
+  /** The `notes` on cells and lines of new rows that were filled in or ignored, and on results that a later release has corrected. */
   readonly warnings: readonly string[];
   /** The text that the command line prints. */
   toCsv(): string;

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import Papa from 'papaparse';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
+import { overviewOf } from '../../runtime/report/overview/overview.ts';
 import { inFolder } from '../cli/call-cli.ts';
 import { itLong } from '../size.ts';
 import { hasTexts, matches, released } from './compare.ts';
@@ -41,6 +42,17 @@ experiment pasted {
 }
 `;
 
+const OWN_COLUMN = `problem fit {
+  state w = zeros(featureCount(iris))
+  loss = mean((features(iris, batch: 0) @ w - labels(iris, batch: 0)) ^ 2)
+}
+experiment own {
+  train fit with sgd(lr) for 5 steps
+  vary lr = [0.001, 0.01]
+  let testLoss = 2 * loss
+  minimize testLoss
+}`;
+
 describe('compatibility with version 0.11.0', () => {
   it('goals, statements and scoreboards keep their fields', async () => {
     const { comparison, answer, scoreboard } = await reportOf('questions.syncline', 'fewest');
@@ -67,6 +79,14 @@ describe('compatibility with version 0.11.0', () => {
     hasTexts(JSON.stringify(await reportOf('tables/read.syncline', 'useless')), '"training/constant"');
   });
 
+  it('a column with the name of the later metric `testLoss` keeps its chart', () =>
+    inFolder({ 'own.syncline': OWN_COLUMN }, async ({ call }) => {
+      const { charts, rows }: ExperimentReport = JSON.parse(
+        (await call(['run', 'own.syncline', '--format', 'json'])).stdout,
+      );
+      matches(charts, [{ series: [{ points: rows.map(({ loss }) => ({ y: 2 * Number(loss) })) }] }]);
+    }));
+
   it('warnings keep their codes', async () =>
     hasTexts(
       await printed(0, 'check', 'tables/warned.syncline', '--format', 'json'),
@@ -91,6 +111,21 @@ describe('compatibility with version 0.11.0', () => {
       ]),
     );
   });
+
+  itLong('a stored search keeps its values, and says once that it may be wrong', () =>
+    inProject('results', async ({ call, json, path }) => {
+      const count = (text: string): number => text.split('may be wrong').length - 1;
+      const report = (await json('report', 'out/rate.jsonl')) as ExperimentReport;
+      matches(report.searches, [{ best: [{ axes: { lr: 3.085 }, values: [0.9979183468987042] }] }]);
+      assert.equal(count(overviewOf(report).warnings.join()), 1);
+      writeFileSync(`${path}/marked.json`, JSON.stringify(report));
+      writeFileSync(`${path}/plain.json`, JSON.stringify({ ...report, notes: undefined, structuredNotes: undefined }));
+      for (const file of ['out/rate.jsonl', 'marked.json', 'plain.json'])
+        assert.equal(count((await call(['report', file])).stdout), 1, file);
+      assert.equal(count((await call(['predictions', 'out/rate.jsonl'])).stderr), 1);
+      assert.equal(count((await call(['report', 'out/rents.jsonl'])).stdout), 0);
+    }),
+  );
 
   itLong('stored runs keep their goals and test results, repeat, and predict new rows', () =>
     inProject('results', async ({ call, json, path }) => {

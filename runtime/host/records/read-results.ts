@@ -1,6 +1,6 @@
 /**
  * Reads stored results as reports. Records (`--format jsonl`) contain their experiment, and the report is computed
- * again. Reports (`--format json`) are returned as they are. Records of version 0.1.0 have no experiment; without its
+ * again. Reports (`--format json`) keep their values. Records of version 0.1.0 have no experiment; without its
  * file they have no columns, claims and charts.
  */
 
@@ -12,6 +12,7 @@ import { readReport } from '../../base/records/report-schema.ts';
 import type { RunCurve } from '../../report/comparison/arrivals.ts';
 import { curvesOfRun } from '../../report/comparison/stored-runs/curves-of-run.ts';
 import { createReport } from '../../report/create-report.ts';
+import { correctedWarnings, withCorrectedWarnings } from '../../report/notes/corrected-warnings.ts';
 import { realRunReport } from '../../report/real-run.ts';
 import { readPlan } from '../process/plan-schema.ts';
 import { bareExperiment } from './bare-experiment.ts';
@@ -37,7 +38,12 @@ export interface StoredResult {
  */
 export function readResults(text: string, name: string, planned?: PlannedFile): readonly StoredResult[] {
   const reports = readReports(text);
-  if (reports) return reports.map((report) => ({ report, isBare: false }));
+  if (reports) {
+    return reports.map((report) => ({
+      report: withCorrectedWarnings(report, correctedWarnings(report.origin?.syncline, { report })),
+      isBare: false,
+    }));
+  }
   const records = recordsIn(text, name);
   const headers = records.filter((record) => record.type === 'header');
   if (headers.length === 0) throw new ResultsError(`expected results of \`syncline run\` in \`${name}\`, found none`);

@@ -1,0 +1,32 @@
+/** Which stored results get the warning that a later release has corrected them. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { correctedWarnings } from '../../../runtime/report/notes/corrected-warnings.ts';
+import { planned } from '../../held-out/project.ts';
+
+const SEARCH = 'with sgd(lr) for 9 steps\nsearch lr = 0.01 .. 1 log\nminimize loss within 9 runs';
+const WRITTEN = 'problem level {\nstate w = [0]\nloss = mean((w[0] - labels(blobs, batch: 4)) ^ 2)\n}';
+const { version: CURRENT } = JSON.parse(readFileSync('package.json', 'utf8'));
+
+const CASES: readonly (readonly [training: string, warned: readonly string[]])[] = [
+  [`softmaxRegression(iris, batch: 8) ${SEARCH}`, ['0.11.0']],
+  [`level ${SEARCH}`, ['0.11.0']],
+  [`p ${SEARCH}\nvary p = [deepNetwork([4], iris, batch: 8)]`, ['0.11.0']],
+  [`softmaxRegression(iris, batch: 0) ${SEARCH}`, []],
+  [`quadratic([1, 4]) ${SEARCH}`, []],
+  ['softmaxRegression(iris, batch: 8) with sgd(0.1) for 9 steps', []],
+  ['scaledEnergy(gaussianMixture) with sgd(0.1) for 9 steps', ['0.9.0', '0.11.0', '0.12.0']],
+];
+
+describe('the warning on corrected results', () => {
+  for (const [training, warned] of CASES) {
+    it(`is given for \`${training.split(' with ')[0]}\` from ${warned.join(', ') || 'no release'}`, async () => {
+      const experiment = await planned(training, {}, WRITTEN);
+      const versions = ['0.9.0', '0.11.0', '0.12.0', CURRENT];
+      assert.deepEqual(
+        versions.filter((version) => correctedWarnings(version, { experiment }).length > 0),
+        warned,
+      );
+    });
+  }
+});
