@@ -158,7 +158,7 @@ class SharedState:
 
     @contextlib.contextmanager
     def suspended(self) -> Iterator[bool]:
-        """Restores the state while another model is created, without disturbing a run. Gives the result of `restore`."""
+        """Restores the state for another model, without disturbing a run. Gives the result of `restore`."""
         layout = Layout(self.owners)
         current = [(data, data.to("cpu", copy=True)) for data, _ in self.copies]
         try:
