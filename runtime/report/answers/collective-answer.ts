@@ -1,10 +1,8 @@
 /** The answer of a collective or of a step of a workload. */
 
-import type { Note } from '../../api/note.ts';
-import { answerNote } from '../../base/notes/note.ts';
 import { extent } from '../../base/numbers/extent.ts';
-import { describeComparison, describeStandings, subjectOf } from '../comparison/sentences/describe.ts';
-import { withCaveat } from '../comparison/sentences/phrases.ts';
+import { describeStandings, draftComparison, subjectOf } from '../comparison/sentences/describe.ts';
+import { type Draft, draftOf, withCaveat } from '../comparison/sentences/draft.ts';
 import { type FinishedPoint, meanOf } from '../results/finished-points.ts';
 import type { Finding } from './finding.ts';
 import { rounded } from './words.ts';
@@ -38,11 +36,11 @@ export function timeAnswer(
   { metric, takes, details }: Timed,
   points: readonly FinishedPoint[],
   { comparison, statement }: Finding,
-): Note | undefined {
+): Draft | undefined {
   if (statement || !comparison) return statement;
   const { main, others } = comparison;
   const { rankings, caveat } = main;
-  const [verdict] = describeComparison({ ...comparison, others: [] });
+  const [verdict] = draftComparison({ ...comparison, others: [] });
   const ofTimes = [main, ...others].find(
     ({ criterion, field }) => criterion.quantity.label === metric && field.candidates.length === 0,
   );
@@ -58,7 +56,7 @@ export function timeAnswer(
   }
   const text =
     times.length > 1
-      ? `${takes} from ${rounded(shortest, 's')} to ${rounded(longest, 's')}.`
-      : `${takes} ${rounded(shortest, 's')}${details(points[0])}.`;
-  return withCaveat(answerNote('time/result', text, data), caveat);
+      ? `${takes} from ${rounded(shortest, 's')} to ${rounded(longest, 's')}`
+      : `${takes} ${rounded(shortest, 's')}${details(points[0])}`;
+  return withCaveat(draftOf('time/result', text, data), caveat);
 }

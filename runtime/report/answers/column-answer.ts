@@ -1,12 +1,10 @@
 /** The answer of a first chart that draws one column over a numeric axis, of which the last metrics of a run say nothing. */
 
-import type { Note } from '../../api/note.ts';
-import { answerNote } from '../../base/notes/note.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { groupLabel } from '../../charts/drawing/drawn-axes.ts';
 import { separates } from '../comparison/compare.ts';
 import { compareBy } from '../comparison/compare-by.ts';
-import { withCaveat } from '../comparison/sentences/phrases.ts';
+import { type Draft, draftOf, withCaveat } from '../comparison/sentences/draft.ts';
 import { directionWord } from '../comparison/sentences/trend.ts';
 import { quantityOf, type Study } from '../comparison/study.ts';
 import { numericAxis } from '../comparison/trends/numeric-axes.ts';
@@ -18,7 +16,7 @@ import type { DescribedChart } from './chart-answer.ts';
 import { rounded } from './words.ts';
 
 interface ColumnAnswer {
-  readonly statement: Note;
+  readonly statement: Draft;
   readonly trend: Trend;
 }
 
@@ -40,7 +38,7 @@ export function columnAnswer({ model, question }: DescribedChart, study: Study):
     `${rounded(point.value, shownUnit(main.criterion.quantity))} at ${x.label} = ${groupLabel(point.x, xUnit)}`;
   const [first] = trend.sweep;
   const end = trend.flatFrom ?? endOf(trend.sweep);
-  const text = `The ${y.label} ${directionWord(trend)} from ${placed(first)} to ${placed(end)}${trend.flatFrom ? ' and above' : ''}.`;
+  const text = `The ${y.label} ${directionWord(trend)} from ${placed(first)} to ${placed(end)}${trend.flatFrom ? ' and above' : ''}`;
   const data = { quantity: y.label, from: first.value, to: end.value };
-  return { trend, statement: withCaveat(answerNote('chart/trend', text, data), main.caveat) };
+  return { trend, statement: withCaveat(draftOf('chart/trend', text, data), main.caveat) };
 }

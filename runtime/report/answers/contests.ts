@@ -1,6 +1,7 @@
 /** The points about which an answer speaks. */
-import type { ExperimentReport } from '../../api/report.ts';
+
 import { type FinishedPoint, isAt } from '../results/finished-points.ts';
+import type { Verdict } from './selection.ts';
 
 export interface Contest {
   readonly leader: FinishedPoint;
@@ -10,7 +11,7 @@ export interface Contest {
 
 /** The leader under each condition, as the comparison or the search has named it. */
 export function contestsOf(
-  { comparison, searches = [] }: ExperimentReport,
+  { comparison, searches = [] }: Verdict,
   points: readonly FinishedPoint[],
 ): readonly Contest[] {
   if (points.length === 1) return [{ leader: points[0], rivals: [] }];

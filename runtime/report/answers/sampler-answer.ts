@@ -1,15 +1,11 @@
 /** The answer of samplers without a known truth: what they estimate, and no winner. */
 
-import type { Note } from '../../api/note.ts';
-import type { Answer } from '../../api/report.ts';
 import type { SampleMoments } from '../../api/run.ts';
-import { continued, sentencesOf } from '../../base/notes/answer.ts';
-import { answerNote, descriptionNote } from '../../base/notes/note.ts';
+import { answerNote } from '../../base/notes/note.ts';
 import { extent } from '../../base/numbers/extent.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
 import { andList } from '../../base/text/and-list.ts';
-import type { Study } from '../comparison/study.ts';
-import { MOST_LINES } from '../default-charts/draws-courses.ts';
+import { draftOf, type Sentence } from '../comparison/sentences/draft.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
 import { type FinishedPoint, meanOf } from '../results/finished-points.ts';
 import type { Results } from '../results/results.ts';
@@ -19,15 +15,19 @@ import { counted, quoted, rounded } from './words.ts';
 const MAX_POINTS = 3;
 const MAX_ESTIMATES = 4;
 
-const ESTIMATES = 'sampling/estimates';
-const SPREAD_RATIO = 'spreadRatio';
+export const ESTIMATES = 'sampling/estimates';
+export const SPREAD_RATIO = 'spreadRatio';
 
-interface Sample extends FinishedPoint, SampleMoments {
+export interface Sample extends FinishedPoint, SampleMoments {
   readonly name: string;
 }
 
 /** Empty if no point has moments. `metric` is the first one of the problem. */
-export function samplerSentences(metric: string, results: Results, points: readonly FinishedPoint[]): readonly Note[] {
+export function samplerSentences(
+  metric: string,
+  results: Results,
+  points: readonly FinishedPoint[],
+): readonly Sentence[] {
   const samples = samplesOf(results, points);
   if (samples.length === 0) return [];
   const values = metricClause(metric, samples);
@@ -36,7 +36,7 @@ export function samplerSentences(metric: string, results: Results, points: reado
       ? `Without a known truth, there is no winner${values && `; the ${values}`}.`
       : values && `The ${values}.`;
   return [
-    answerNote(ESTIMATES, withSpreadTest(estimatesSentence(samples, results), samples)),
+    { ...draftOf(ESTIMATES, estimatesClause(samples, results)), lead: spreadLead(samples) },
     ...(verdict ? [answerNote('sampling/unranked', verdict, { continuesAnswer: true })] : []),
   ];
 }
@@ -44,56 +44,28 @@ export function samplerSentences(metric: string, results: Results, points: reado
 const FAILED_SPREAD: readonly string[] = ['posterior/narrow', 'posterior/wide', 'posterior/escaping'];
 
 /** If only a minority of the seeds fail, their notes name them. */
-function failsSpreadTest({ runs }: FinishedPoint): boolean {
+export function failsSpreadTest({ runs }: FinishedPoint): boolean {
   const failed = runs.filter(({ structuredNotes }) =>
     structuredNotes?.some(({ code }) => FAILED_SPREAD.includes(code)),
   );
   return 2 * failed.length > runs.length;
 }
 
-function withSpreadTest(estimates: string, samples: readonly Sample[]): string {
+function spreadLead(samples: readonly Sample[]): string | undefined {
   const failed = samples.filter(failsSpreadTest);
-  if (failed.length === 0) return estimates;
-  if (failed.length === samples.length)
-    return `The particles fail the spread test, so these estimates are unreliable: ${continued(estimates)}`;
+  if (failed.length === 0) return undefined;
+  if (failed.length === samples.length) return 'The particles fail the spread test, so these estimates are unreliable:';
   const names = failed.length > MAX_POINTS ? counted(failed.length, 'point') : andList(failed.map(({ name }) => name));
-  return `The particles of ${names} fail the spread test, so their estimates are unreliable: ${continued(estimates)}`;
+  return `The particles of ${names} fail the spread test, so their estimates are unreliable:`;
 }
 
-/** Precedes a ranking of samplers, unless a part of them passes the test. */
-export function failedSpreadTest(points: readonly FinishedPoint[]): Note | undefined {
-  if (!points.every(failsSpreadTest)) return undefined;
-  return answerNote('sampling/failed-spread', 'All samplers fail the spread test, so their estimates are unreliable.');
-}
-
-/** The mean and the standard deviation of each weight, at each point of a small sweep. A posterior has them with any answer. */
-export function notesOnMoments(
-  { experiment, results }: Study,
-  points: readonly FinishedPoint[],
-  answer: Answer | undefined,
-): readonly Note[] {
-  const hasEstimates = sentencesOf(answer).some(({ code }) => code === ESTIMATES);
-  const isWanted = hasEstimates
-    ? !fitsInSentence(points)
-    : experiment.metrics.some(({ name }) => name === SPREAD_RATIO);
-  if (!isWanted || results.grid.nPoints > MOST_LINES) return [];
-  return samplesOf(results, points).map(({ name, weights, dimension, nParticles }) => {
-    const rest = dimension > weights.length ? `, and ${counted(dimension - weights.length, 'more weight')}` : '';
-    const head = `mean ± standard deviation of ${counted(nParticles, 'particle')}${name && ` with ${name}`}`;
-    return descriptionNote(
-      'sampling/moments',
-      `${head} (${seedsText(results)}): ${weights.map(estimateText).join(', ')}${rest}`,
-    );
-  });
-}
-
-/** Whether the first sentence has all that `notesOnMoments` would say. */
-const fitsInSentence = (points: readonly FinishedPoint[]): boolean =>
+/** Whether the first sentence has all that the notes on the moments would say. */
+export const fitsInSentence = (points: readonly FinishedPoint[]): boolean =>
   points.length <= MAX_POINTS &&
   points.every(({ runs }) => (runs[0].moments?.dimension ?? 0) * points.length <= MAX_ESTIMATES);
 
 /** Means over the seeds. A point with a diverged seed has none. */
-function samplesOf(results: Results, points: readonly FinishedPoint[]): readonly Sample[] {
+export function samplesOf(results: Results, points: readonly FinishedPoint[]): readonly Sample[] {
   const complete = points.filter(({ runs }) => runs.every(({ moments }) => moments));
   if (complete.length === 0) return [];
   const names = namesOfPoints(complete, results);
@@ -108,15 +80,16 @@ function samplesOf(results: Results, points: readonly FinishedPoint[]): readonly
   });
 }
 
-const seedsText = ({ nRepeats }: Results): string => (nRepeats > 1 ? `averaged over ${nRepeats} seeds` : 'one seed');
+export const seedsText = ({ nRepeats }: Results): string =>
+  nRepeats > 1 ? `averaged over ${nRepeats} seeds` : 'one seed';
 
-function estimatesSentence(samples: readonly Sample[], results: Results): string {
+function estimatesClause(samples: readonly Sample[], results: Results): string {
   if (samples.length > MAX_POINTS) {
     const firsts = samples.map(({ weights }) => weights[0]);
     const name = firsts.every((one) => one.name === firsts[0].name) ? quoted(firsts[0].name) : 'the first weight';
     const means = rangeText(firsts.map(({ mean }) => mean));
     const deviations = rangeText(firsts.map(({ deviation }) => deviation));
-    return `Over ${counted(samples.length, 'point')}, the mean of ${name} is ${means}, and its standard deviation ${deviations} (${seedsText(results)}).`;
+    return `Over ${counted(samples.length, 'point')}, the mean of ${name} is ${means}, and its standard deviation ${deviations} (${seedsText(results)})`;
   }
   const nShown = Math.floor(MAX_ESTIMATES / samples.length);
   const clauses = samples.map(
@@ -124,11 +97,11 @@ function estimatesSentence(samples: readonly Sample[], results: Results): string
       `${name || `The sample of ${counted(nParticles, 'particle')}`} gives ${andList(weights.slice(0, nShown).map(estimateText))}`,
   );
   const rest = fitsInSentence(samples) ? '' : '; the notes have the other weights';
-  return `${clauses.join('; ')} (mean ± standard deviation, ${seedsText(results)}${rest}).`;
+  return `${clauses.join('; ')} (mean ± standard deviation, ${seedsText(results)}${rest})`;
 }
 
 /** Both numbers end at the second digit of the deviation, or at the third if it begins with 1 or 2. */
-function estimateText({ name, mean, deviation }: SampleMoments['weights'][number]): string {
+export function estimateText({ name, mean, deviation }: SampleMoments['weights'][number]): string {
   const decimals = Math.max(0, 1 - Math.floor(Math.log10(deviation / 3)));
   const isPlain = decimals <= 6 && Math.abs(mean) + deviation < 1e6;
   const text = (value: number): string =>

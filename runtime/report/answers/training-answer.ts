@@ -1,26 +1,23 @@
-/** The answer of a training: which runs reached their target and who was first, which diverged, or how they ended. */
+/** The answer of a training: which runs reached their target and who was first, or how they ended. */
 
-import type { Note } from '../../api/note.ts';
 import type { Experiment } from '../../api/plan.ts';
-import type { Answer } from '../../api/report.ts';
 import type { Direction } from '../../api/run.ts';
 import type { Statement } from '../../api/statement.ts';
-import { composeAnswer, continued } from '../../base/notes/answer.ts';
-import { answerNote, warningNote } from '../../base/notes/note.ts';
 import { extent } from '../../base/numbers/extent.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
-import { withCommas } from '../../base/units/format.ts';
+import { risenLoss } from '../cautions/risen-loss.ts';
 import { hasChartOverSteps } from '../charts/chart-samples.ts';
 import { type Comparison, TEST_ACCURACY } from '../comparison/compare.ts';
 import type { Clause, Words } from '../comparison/sentences/clause.ts';
-import { noteOfClause, onlyContest, say, statedValues, stating } from '../comparison/sentences/clause.ts';
-import { describeComparison, describeStandings, subjectOf } from '../comparison/sentences/describe.ts';
+import { onlyContest, say, statedValues, stating } from '../comparison/sentences/clause.ts';
+import { describeStandings, draftComparison, subjectOf } from '../comparison/sentences/describe.ts';
+import { type Draft, draftOf, withCaveat } from '../comparison/sentences/draft.ts';
 import { shortfallClauses, when } from '../comparison/sentences/one-ranking.ts';
-import { goalText, withCaveat } from '../comparison/sentences/phrases.ts';
+import { goalText } from '../comparison/sentences/phrases.ts';
 import { areEqual } from '../comparison/verdict.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
 import { limitsOf } from '../question/criterion.ts';
-import type { Inquiry, Target } from '../question/question.ts';
+import type { Target } from '../question/question.ts';
 import { followedTarget } from '../question/question.ts';
 import { type FinishedPoint, meanOf, type RankedPoint, ranked } from '../results/finished-points.ts';
 import type { Results } from '../results/results.ts';
@@ -28,8 +25,8 @@ import { valueAtProgress } from '../statistics/curves.ts';
 import { shownAsOf } from '../table/shown-units.ts';
 import { divergenceSentence } from './divergence-sentence.ts';
 import type { Finding } from './finding.ts';
-import { risenLoss } from './risen-loss.ts';
-import { failedSpreadTest, samplerSentences } from './sampler-answer.ts';
+import { samplerSentences } from './sampler-answer.ts';
+import type { Reported, Verdict } from './selection.ts';
 import { counted, quoted, rounded } from './words.ts';
 
 interface Training {
@@ -39,97 +36,73 @@ interface Training {
   readonly target: Target;
 }
 
-export function trainingAnswer({ study, question, points }: Inquiry, finding: Finding): Answer | undefined {
+export function trainingAnswer(reported: Reported, finding: Finding): Verdict {
+  const { study, question, points } = reported;
   const { experiment, results } = study;
   const followed = followedTarget(question, experiment);
   const target = { ...followed, unit: shownAsOf(followed.metric, experiment) ?? followed.unit };
   const training = { experiment, results, points, target };
-  const risen = risenLoss(training);
-  const problems = [divergence(training), risen].filter((note) => note !== undefined);
-  const isWarning = problems.length > 0;
+  const omits = ['failedSpread'];
   if (question?.criterion.form === 'target' && finding.comparison) {
     const nArrived = results.finished.filter((run) => run && results.outcomeOf(run) === 'reached').length;
-    const warnings = problems.map((note): Note => ({ ...note, role: 'warning' }));
-    return composeAnswer([...arrivals(training, finding.comparison, nArrived), ...warnings], {
-      isWarning: isWarning || nArrived < results.nFinished,
-    });
+    const sentences = arrivals(training, finding.comparison, nArrived);
+    return { sentences, isWarning: nArrived < results.nFinished, isFirst: true, omits };
   }
-  if (finding.statement) return composeAnswer([...problems, finding.statement], { isWarning });
+  if (finding.statement) return { sentences: [finding.statement], omits };
   const estimates = finding.comparison ? [] : samplerSentences(target.metric, results, points);
-  if (estimates.length > 0) return composeAnswer([...problems, ...estimates], { isWarning });
+  if (estimates.length > 0) return { sentences: estimates, omits };
   const isRanked = results.grid.nPoints > 1 && finding.comparison?.main.criterion.quantity.label === 'divergence';
   const fit = experiment.charts.length === 0 && divergenceSentence(results, points, isRanked);
-  if (results.grid.nPoints > 1) {
-    const failed = failedSpreadTest(points);
-    return composeAnswer([...problems, failed, ...lastValues(training, finding), fit], {
-      isWarning: isWarning || failed !== undefined,
-    });
-  }
+  if (results.grid.nPoints > 1) return { sentences: [...lastValues(training, finding), fit] };
   const caveat = finding.comparison?.main.caveat;
   const single = singleRun(training);
-  if (!risen || !single) return composeAnswer([...problems, single && withCaveat(single, caveat), fit], { isWarning });
-  return composeAnswer([divergence(training), withCaveat(risen, caveat), besideRise(risen, single, target)], {
-    isWarning,
-  });
+  const rise = risenLoss.find(reported);
+  if (!rise || !single) return { sentences: [single && withCaveat(single, caveat), fit], omits };
+  // The rise of the only run is its result.
+  const risen = risenLoss.word(rise, reported);
+  return { sentences: [withCaveat(risen, caveat), besideRise(risen, single, target)], isWarning: true, omits };
 }
 
 /** What the sentence about a risen loss leaves out: the start of a run that fell at first, or the metric of the chart. */
-function besideRise(risen: Note, single: Note, { metric, unit }: Target): Note | undefined {
+function besideRise(risen: Draft, single: Draft, { metric, unit }: Target): Draft | undefined {
   const data = { ...single.data, continuesAnswer: true };
   if (risen.data?.metric !== metric) return { ...single, data };
   const first = single.data?.first;
   if (typeof first !== 'number' || areEqual(Number(risen.data.from), first)) return undefined;
-  return { ...single, text: `It began at ${rounded(first, unit)}.`, data };
-}
-
-const nRunsOf = (points: readonly FinishedPoint[]): number => points.reduce((n, { runs }) => n + runs.length, 0);
-const MOST_NAMED = 2;
-
-/** `2 of 6 runs diverged, at step 31: rate = 10 and rate = 30.` */
-export function divergence({ points, results }: Pick<Training, 'points' | 'results'>): Note | undefined {
-  const diverged = points.filter(({ runs }) => runs.some(({ metrics }) => metrics.diverged));
-  if (diverged.length === 0) return undefined;
-  const steps = diverged
-    .flatMap(({ runs }) => runs.flatMap(({ metrics }) => (metrics.diverged ? [metrics.steps ?? 0] : [])))
-    .sort((a, b) => a - b);
-  const [first, last] = [steps[0], steps[steps.length - 1]].map(withCommas);
-  const when = first === last ? `at step ${first}` : `at steps ${first} to ${last}`;
-  const nRuns = nRunsOf(points);
-  const head = nRuns === 1 ? `The run diverged ${when}` : `${steps.length} of ${nRuns} runs diverged, ${when}`;
-  const isNamed = results.grid.nPoints > 1 && diverged.length <= MOST_NAMED;
-  const names = isNamed ? `: ${namesOfPoints(diverged, results).map(quoted).join(' and ')}` : '';
-  // The divergence of the only run is its result.
-  const createNote = nRuns === 1 ? answerNote : warningNote;
-  return createNote('training/diverged', `${head}${names}.`, { nDiverged: steps.length, nRuns });
+  return { ...single, clause: `It began at ${rounded(first, unit)}`, data };
 }
 
 /** The verdict, after the number of runs that have reached the target unless all have. */
-function arrivals(training: Training, comparison: Comparison, nArrived: number): readonly Note[] {
+function arrivals(training: Training, comparison: Comparison, nArrived: number): readonly Draft[] {
   const { results, points, target } = training;
   const { main } = comparison;
   const limits = limitsOf(target, points, results);
-  const goal = goalText(main.criterion, limits.length === 1 ? limits[0] : undefined);
+  const level = limits.length === 1 ? limits[0] : undefined;
+  const goal = goalText(main.criterion, level);
   const count = `${nArrived} of ${counted(results.nFinished, 'run')} reached ${goal}`;
   const code = 'training/arrivals';
   const counts = { nReached: nArrived, nRuns: results.nFinished };
-  const [verdict, ...others] = describeComparison(comparison);
+  const [verdict, ...others] = draftComparison(comparison);
   if (verdict) {
-    const text =
-      nArrived < results.nFinished ? `${count}; ${continued(verdict.text).replaceAll(goal, 'it')}` : verdict.text;
-    return [{ ...verdict, code, text, data: { ...verdict.data, ...counts } }, ...others];
+    const told = { ...main, criterion: { ...main.criterion, told: { level } } };
+    const afterCount = nArrived < results.nFinished && {
+      lead: `${count};`,
+      clause: draftComparison({ main: told, others: [] })[0].clause,
+    };
+    return [{ ...verdict, ...afterCount, code, data: { ...verdict.data, ...counts } }, ...others];
   }
-  const data = { ...(limits.length === 1 && { levelOf: target.metric, level: limits[0] }), ...counts };
-  const note = (sentence: Clause): readonly Note[] => [withCaveat(noteOfClause(code, sentence, data), main.caveat)];
+  const data = { ...(level !== undefined && { levelOf: target.metric, level }), ...counts };
+  const note = (sentence: Clause): readonly Draft[] => [withCaveat(draftOf(code, sentence, data), main.caveat)];
   const contest = onlyContest(main);
   const { entries, nLeaders } = contest.ranking;
-  if (nArrived === 0) return note(say`${count}${nearest(training)}.`);
+  if (nArrived === 0) return note(say`${count}${nearest(training)}`);
   if (results.grid.nPoints > 1)
-    return note(say`${count}${main.rankings.length === 1 ? shortfallClauses(contest) : ''}.`);
-  if (nLeaders === 0) return note(say`${count}.`);
+    return note(say`${count}${main.rankings.length === 1 ? shortfallClauses(contest) : ''}`);
+  if (nLeaders === 0) return note(say`${count}`);
   const after = when(entries, statedValues(contest, entries)[0]);
   const head = results.nFinished === 1 ? say`The run reached ${goal} ${after}` : say`${count}, ${after} on average`;
   const change = changeOf(training);
-  return note(say`${head}${change ? `; the ${target.metric} ${change}` : ''}.`);
+  return note(say`${head}${change ? `; the ${target.metric} ${change}` : ''}`);
 }
 
 /** The points that have a value of the metric in tables, best first. */
@@ -186,7 +159,7 @@ function firstValueOf({ runs }: FinishedPoint, metric: string): number | undefin
 
 const LAST_VALUES = 'training/last-values';
 
-function singleRun(training: Training): Note | undefined {
+function singleRun(training: Training): Draft | undefined {
   const { metric, unit } = training.target;
   const [point] = rankedBy(metric, 'lower', training);
   if (!point) return undefined;
@@ -195,28 +168,28 @@ function singleRun(training: Training): Note | undefined {
   const length = `${counted(Math.round(meanOf(point, 'steps') ?? 0), 'step')}${time ? ` and ${rounded(time, 's')}` : ''}`;
   const seeds = runs.length > 1 ? `, as the mean of ${runs.length} seeds` : '';
   const change = changeOf(training);
-  const text = `The ${metric} ${change ? `${change} over` : `is ${rounded(value, unit)} after`} ${length}${seeds}.`;
+  const text = `The ${metric} ${change ? `${change} over` : `is ${rounded(value, unit)} after`} ${length}${seeds}`;
   const first = firstValueOf(point, metric);
-  return answerNote(LAST_VALUES, text, { metric, value, ...(first !== undefined && { first }) });
+  return draftOf(LAST_VALUES, text, { metric, value, ...(first !== undefined && { first }) });
 }
 
 /** The verdict. If that is only about arrivals, a description adds the final values. */
-function lastValues(training: Training, { comparison, isOfChart }: Finding): readonly Note[] {
+function lastValues(training: Training, { comparison, isOfChart }: Finding): readonly Draft[] {
   const { metric, unit, better } = training.target;
-  const verdict = comparison ? describeComparison(comparison) : [];
+  const verdict = comparison ? draftComparison(comparison) : [];
   if (!comparison || verdict.length === 0) {
     const all = rankedBy(metric, better, training);
     if (all.length === 0) return [];
     const [from, to] = [all[0], all[all.length - 1]].map(({ value }) => rounded(value, unit));
-    const text = `The ${metric} ends ${from === to ? `at ${to}` : `between ${from} and ${to}`}.`;
-    return [answerNote(LAST_VALUES, text, { metric, value: all[0].value })];
+    const text = `The ${metric} ends ${from === to ? `at ${to}` : `between ${from} and ${to}`}`;
+    return [draftOf(LAST_VALUES, text, { metric, value: all[0].value })];
   }
   const others = comparison.others.filter(({ criterion }) => criterion.quantity.label !== TEST_ACCURACY);
   const final = [comparison.main, ...others].find(({ criterion }) => criterion.form === 'final');
   if (!final) return verdict;
-  const isOfFinal = ({ data }: Note): boolean => data?.subject === subjectOf(final);
+  const isOfFinal = ({ data }: Draft): boolean => data?.subject === subjectOf(final);
   const untold = verdict.some(isOfFinal) ? undefined : describeStandings(final);
-  const notes: readonly Note[] = untold ? [...verdict, { ...untold, role: 'description' }] : verdict;
+  const notes: readonly Draft[] = untold ? [...verdict, { ...untold, role: 'description' }] : verdict;
   const hasOwnCode = comparison.bestCode || final.field.layout || hasChartOverSteps(training.experiment);
   if (isOfChart && hasOwnCode) return notes;
   const [lowest, highest] = extent(

@@ -2,6 +2,9 @@
 import type { Experiment } from '../../api/plan.ts';
 import { visibleMetrics } from '../results/visible-metrics.ts';
 
+/** Also matches inside the name of an extreme over the steps. */
+export const TEST_METRIC = /\b(?:test|ownTest)[A-Z]\w*/;
+
 const TEST_METRICS = ['testAccuracy', 'testLoss'] as const;
 
 export type TestMetric = (typeof TEST_METRICS)[number];

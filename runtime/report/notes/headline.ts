@@ -4,6 +4,7 @@ import type { Note } from '../../api/note.ts';
 import type { Answer, ExperimentReport } from '../../api/report.ts';
 import { composeAnswer, sentencesOf } from '../../base/notes/answer.ts';
 import { notesOf, textOfNote, warningNote } from '../../base/notes/note.ts';
+import { PLAIN_TEXT } from '../../base/notes/read-plain-text.ts';
 import { BEST_POINT, isPartial } from '../../charts/drawing/search-answer.ts';
 
 export interface Headline {
@@ -26,20 +27,27 @@ export function verdictOf(answer: Answer | undefined): readonly Note[] {
 }
 
 export function headlineOf(report: ExperimentReport): Headline {
+  const { answer, warnings, notes } = sortNotes(report);
+  return { answer, warnings: warnings.map(({ text }) => asSentence(text)), notes };
+}
+
+/** As `headlineOf`, but the warnings keep their codes. */
+export function sortNotes(
+  report: ExperimentReport,
+): Omit<Headline, 'warnings'> & { readonly warnings: readonly Note[] } {
   const sentences = sentencesOf(report.answer);
   const verdict = verdictOf(report.answer && { ...report.answer, sentences });
-  const [answer] = verdict;
   const others = [
+    ...(report.warnings ?? []).map(({ message }) => warningNote(PLAIN_TEXT, message)),
     ...sentences.filter((note) => !verdict.includes(note)),
-    ...searchWarnings(report, answer),
+    ...searchWarnings(report, verdict[0]),
     ...notesOf(report),
   ];
-  const failed = report.warnings?.map(({ message }) => message) ?? [];
   const engines = report.engines.map(({ name }) => `\`${name}\``).join(' and ');
   const fidelity = engines ? [`the network is simulated with fidelity ${engines}`] : [];
   return {
     answer: composeAnswer(verdict, report.answer)?.text,
-    warnings: [...failed, ...others.filter((note) => !isDescription(note)).map(textOfNote)].map(asSentence),
+    warnings: others.filter((note) => !isDescription(note)),
     notes: [...others.filter(isDescription).map(textOfNote), ...fidelity].map(asSentence),
   };
 }

@@ -1,12 +1,11 @@
 /** What the panel and the terminal show first: a headline, warnings, the table and its evidence. */
 
+import type { Note } from '../../api/note.ts';
 import type { ChartModel, ExperimentReport } from '../../api/report.ts';
-import { sentencesOf } from '../../base/notes/answer.ts';
 import { DATA_CODE } from '../../base/notes/data-note.ts';
-import { notesOf } from '../../base/notes/note.ts';
 import { withCommas } from '../../base/units/format.ts';
 import { isSummary } from '../../charts/tables/summary-table.ts';
-import { asSentence, headlineOf, verdictOf } from '../notes/headline.ts';
+import { asSentence, sortNotes, verdictOf } from '../notes/headline.ts';
 import { type AnswerTable, answerTable, type TableOptions } from './answer-table.ts';
 import { evidenceOf } from './evidence.ts';
 
@@ -26,23 +25,16 @@ export interface Overview {
 }
 
 export function overviewOf(report: ExperimentReport, options: TableOptions = {}): Overview {
-  const { answer: whole, warnings: all, notes } = headlineOf(report);
+  const { answer: whole, warnings: all, notes } = sortNotes(report);
   const verdict = verdictOf(report.answer);
   const table = answerTable(report, options);
-  const sentences = [...sentencesOf(report.answer), ...notesOf(report)];
-  const textsOf = (isWanted: (code: string) => boolean): readonly string[] =>
-    sentences.filter(({ code }) => isWanted(code)).map(({ text }) => asSentence(text));
   // The table shows divergences itself, and a remark on the data says what was read, which is no fault.
-  const calm = [
-    ...(table && !table.part ? textsOf((code) => code === 'training/diverged') : []),
-    ...textsOf((code) => code === DATA_CODE),
-  ];
-  const ofTraining = textsOf((code) => code.startsWith('training/'));
-  const cautions = all
-    .filter((text) => !calm.includes(text))
-    .sort((a, b) => Number(ofTraining.includes(b)) - Number(ofTraining.includes(a)));
-  const warnings = [...failedRuns(report), ...cautions];
-  const remarks = all.filter((text) => calm.includes(text));
+  const isCalm = ({ code }: Note): boolean =>
+    code === DATA_CODE || (code === 'training/diverged' && table !== undefined && !table.part);
+  const urgency = ({ code }: Note): number => Number(code.startsWith('training/'));
+  const cautions = all.filter((note) => !isCalm(note)).sort((a, b) => urgency(b) - urgency(a));
+  const warnings = [...failedRuns(report), ...cautions.map(({ text }) => asSentence(text))];
+  const remarks = all.filter(isCalm).map(({ text }) => asSentence(text));
   const evidence = table ? evidenceOf(report, table) : [];
   if (options.isRunning) {
     // The table and the warnings change with each result, and must not move the plot.

@@ -1,10 +1,8 @@
 /** Validation splits, data on honest workers, wrapped aggregators and unequal quadratics. */
 import assert from 'node:assert/strict';
-import type { ExperimentReport } from '../../../runtime/api/report.ts';
-import { withTestSelectionNote } from '../../../runtime/report/search/test-selection.ts';
-import { analyze } from '../../language/marks.ts';
 import { itLong } from '../../size.ts';
 import { assertNear, assertSameWeights, issuesOfTraining, trainEach } from '../bodies/methods/run-file.ts';
+import { reportOf } from '../report/report-of.ts';
 
 describe('a validation split', () => {
   it('divides the training samples, and its loss has no penalty', async () => {
@@ -46,16 +44,11 @@ describe('a validation split', () => {
 
   it('is advised by a search that selects on test data', async () => {
     for (const goal of ['testAccuracy', 'score', 'max(testAccuracy, over: step)', 'validationAccuracy']) {
-      const { planned } = await analyze(`experiment e {
-        train softmaxRegression(prepared(iris, validation: 20%)) with sgd(lr) for 2 steps
-        let score = 100 * testAccuracy
-        search lr = [0.1, 1]
-        maximize ${goal}
-      }`);
-      const { answer } = withTestSelectionNote(
-        { answer: { text: '' } } as ExperimentReport,
-        planned!.plan.experiments[0],
-        planned!.plan.experiments[0].search!.goals.map(({ expr }) => expr),
+      const { answer } = await reportOf(
+        'train softmaxRegression(prepared(iris, validation: 20%)) with sgd(lr) for 2 steps',
+        'let score = 100 * testAccuracy',
+        'search lr = [0.1, 1]',
+        `maximize ${goal}`,
       );
       assert.equal(answer?.text.includes('optimistic'), goal !== 'validationAccuracy', goal);
     }

@@ -11,7 +11,8 @@ import { rounded } from '../../answers/words.ts';
 import { type StoredRun, totalCriterion } from '../stored-runs/stored-run.ts';
 import { changesBetween, type PointChange } from '../stored-runs/sweep-changes.ts';
 import { arriveTogether, varies } from '../verdict.ts';
-import { criterionText, isUpperBound, valueTexts, withCaveat } from './phrases.ts';
+import { draftOf, finish, withCaveat } from './draft.ts';
+import { criterionText, isUpperBound, valueTexts } from './phrases.ts';
 import { storedLeadWords } from './summary.ts';
 
 /** The changes of more candidates are summed up. */
@@ -25,16 +26,14 @@ export function describeSweepChange(before: StoredRun, after: StoredRun, criteri
     .filter(({ changes }) => changes.size > 0);
   if (compared.length === 0) return [];
   const clauses = compared.map(({ by, changes }) => `the ${criterionText(by)} ${effectsText(changes, by)}`);
-  const text = `From ${quoted(before.name)} to ${quoted(after.name)}, ${clauses.join('; ')}.`;
+  const text = `From ${quoted(before.name)} to ${quoted(after.name)}, ${clauses.join('; ')}`;
   const scores = compared.flatMap(({ changes }) =>
     [...changes.values()].flat().flatMap((one) => [one.before, one.after]),
   );
   const winner = winnerChange(before, after);
+  const change = draftOf('comparison/change', text, { quantity: criterion.quantity.label });
   return [
-    withCaveat(
-      answerNote('comparison/change', text, { quantity: criterion.quantity.label }),
-      scores.find(({ caveat }) => caveat)?.caveat,
-    ),
+    finish(withCaveat(change, scores.find(({ caveat }) => caveat)?.caveat)),
     ...(winner ? [answerNote('comparison/winner', winner, { continuesAnswer: true })] : []),
   ];
 }

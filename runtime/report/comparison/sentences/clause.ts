@@ -1,8 +1,6 @@
 /** Joins the words of a sentence together with what they assert, so that neither can be left out alone. */
 
-import type { Note } from '../../../api/note.ts';
 import type { Statement } from '../../../api/statement.ts';
-import { answerNote } from '../../../base/notes/note.ts';
 import { andList } from '../../../base/text/and-list.ts';
 import type { Standings } from '../compare.ts';
 import type { Entry, Ranking } from '../ranking.ts';
@@ -35,11 +33,6 @@ export const joined = (parts: readonly Words[], separator?: string): Clause => (
 });
 
 export const stating = (text: string, ...statements: readonly Statement[]): Clause => ({ text, statements });
-
-export function noteOfClause(code: string, { text, statements }: Clause, data?: Note['data']): Note {
-  const { role, data: stored } = answerNote(code, text, data);
-  return { code, role, text, statements, ...(stored && { data: stored }) };
-}
 
 /** One ranking, with the standings that it belongs to. */
 export interface Contest {

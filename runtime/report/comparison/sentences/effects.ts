@@ -22,7 +22,7 @@ export function effectsClause(effects: readonly Effect[], contest: Contest): Cla
   const best = ranking.entries.slice(0, 1);
   const value = say`${stating('the best', statementOf(contest, 'best', best))} is ${atMost(best)}${statedValues(contest, best)[0]}`;
   const clauses = effects.map((effect) => effectClause(effect, contest));
-  return say`The ${criterionText(standings.criterion, ranking.level)} ${joined(clauses, ', and ')}; ${value}.`;
+  return say`The ${criterionText(standings.criterion, ranking.level)} ${joined(clauses, ', and ')}; ${value}`;
 }
 
 function effectClause({ axis, direction, minFactor, maxFactor, sweeps }: Effect, contest: Contest): Clause {

@@ -1,22 +1,13 @@
 /** The sentence about points that differ only in conditions: the best and the worst result, and where they occur. */
 
-import type { Note } from '../../../api/note.ts';
 import { counted } from '../../answers/words.ts';
 import { lastOf } from '../ranking.ts';
-import {
-  type Contest,
-  noteOfClause,
-  say,
-  statedValues,
-  statementOf,
-  stating,
-  tieStatement,
-  type Words,
-} from './clause.ts';
+import { type Contest, say, statedValues, statementOf, stating, tieStatement, type Words } from './clause.ts';
+import { type Draft, draftOf } from './draft.ts';
 import { rankingSentence, shortfallClauses } from './one-ranking.ts';
 import { atMost, criterionText, hasEqualLeaders, nameOf, namesOf } from './phrases.ts';
 
-export function rangeSentence(contest: Contest): Note {
+export function rangeSentence(contest: Contest): Draft {
   const { ranking, standings } = contest;
   const { criterion } = standings;
   const [worst, ...overlapping] = lastOf(ranking, standings.compare);
@@ -30,8 +21,8 @@ export function rangeSentence(contest: Contest): Note {
   const ofWorst = stating(namesOf(candidates, standings), statementOf(contest, 'worst', candidates));
   const last = say`${atMost([worst])}${values[1]} with ${ofWorst}${overlapping.length > 0 ? ', whose order is not resolved' : ''}`;
   const [from, to] = criterion.better === 'lower' ? [best, last] : [last, best];
-  const sentence = say`The ${criterionText(criterion, ranking.level)} ranges from ${from} to ${to}${shortfallClauses(contest)}.`;
-  return noteOfClause('chart/range', sentence, { best: first.score.value, worst: worst.score.value });
+  const sentence = say`The ${criterionText(criterion, ranking.level)} ranges from ${from} to ${to}${shortfallClauses(contest)}`;
+  return draftOf('chart/range', sentence, { best: first.score.value, worst: worst.score.value });
 }
 
 function tieClause(contest: Contest): Words {

@@ -41,7 +41,7 @@ export function trendClause(trend: Trend): Clause {
   // In a time over a time, the values alone do not tell the axis from the result.
   const hasSameUnit = axis.unit !== '' && axis.unit === standings.criterion.quantity.unit;
   const subject = hasSameUnit ? `Over ${quoted(axis.name)}, the` : 'The';
-  return say`${subject} ${criterionText(standings.criterion, ranking.level)} ${shape}${shortfallClauses({ ranking, standings })}.`;
+  return say`${subject} ${criterionText(standings.criterion, ranking.level)} ${shape}${shortfallClauses({ ranking, standings })}`;
 }
 
 /** A plain rise or fall without its values. `undefined` for other shapes, whose sentences are their finding. */

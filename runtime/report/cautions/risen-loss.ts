@@ -1,20 +1,22 @@
 /** Says when the loss of a training has risen, and from where. It needs the history or the trace of the run. */
 
 import { mean, median, min } from 'simple-statistics';
-import type { Note } from '../../api/note.ts';
-import type { Experiment } from '../../api/plan.ts';
+import { isOperation } from '../../api/operations.ts';
 import type { SummaryRecord } from '../../api/run.ts';
-import { answerNote, warningNote } from '../../base/notes/note.ts';
 import { withCommas } from '../../base/units/format.ts';
+import type { Reported } from '../answers/selection.ts';
+import { quoted, rounded } from '../answers/words.ts';
+import { type Draft, draftOf } from '../comparison/sentences/draft.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
-import { type Target, targetOf } from '../question/training-target.ts';
+import { followedTarget } from '../question/question.ts';
+import { targetOf } from '../question/training-target.ts';
 import type { FinishedPoint } from '../results/finished-points.ts';
 import type { Results } from '../results/results.ts';
 import { curveGrid } from '../statistics/curve-grid.ts';
 import { curveOf, samplesIn, valueOnCurve } from '../statistics/curves.ts';
 import { isRandomMetric } from '../statistics/randomness.ts';
 import { shownAsOf } from '../table/shown-units.ts';
-import { quoted, rounded } from './words.ts';
+import type { Caution } from './caution.ts';
 
 /** Samples at the end that must all be high, so that one noisy value is not a rise. */
 const LAST_SAMPLES = 3;
@@ -105,17 +107,19 @@ export function endsAboveStart(samples: readonly Sample[], isRandom: boolean): b
   return !isRandom || (samples.length >= MIN_NOISY_SAMPLES && rise > NOISE_FACTOR * largestFall(valuesOf(samples)));
 }
 
-export function risenLoss(training: {
-  readonly experiment: Experiment;
-  readonly points: readonly FinishedPoint[];
-  readonly results: Results;
-  /** What the question follows. The warning is about the training's own metric in any case. */
-  readonly target?: Target;
-}): Note | undefined {
-  const { experiment, points, results } = training;
+interface Rise {
+  readonly point: FinishedPoint;
+  readonly rise: readonly [from: Sample, to: Sample];
+  readonly nSeeds: number;
+}
+
+export const risenLoss = { find, word, place: () => 'beside', isSevere: () => true } satisfies Caution<readonly Rise[]>;
+
+/** It is about the training's own metric, whatever the question follows. */
+function find({ study: { experiment, results }, question, points }: Reported): readonly Rise[] | undefined {
+  if (!isOperation('train', experiment.run)) return undefined;
   const target = targetOf(experiment);
-  const drawn = training.target ?? target;
-  const unit = shownAsOf(target.metric, experiment) ?? target.unit;
+  const drawn = followedTarget(question, experiment);
   if (target.better !== 'lower') return undefined;
   const withCurves = points.filter(({ runs }) => curveOf(runs[0]));
   const risen = withCurves.flatMap((point) => {
@@ -130,19 +134,21 @@ export function risenLoss(training: {
     if (rise?.[0].step === 0 && rise[0].value === 0 && drawn.metric !== target.metric) return [];
     return rise ? [{ point, rise, nSeeds: runs.length }] : [];
   });
-  if (risen.length === 0) return undefined;
+  return risen.length > 0 ? risen : undefined;
+}
+
+function word(risen: readonly Rise[], { study: { experiment, results } }: Reported): Draft {
+  const target = targetOf(experiment);
+  const unit = shownAsOf(target.metric, experiment) ?? target.unit;
   const [{ point, rise, nSeeds }] = risen;
   const [from, to] = rise.map(({ step, value }) => `${rounded(value, unit)} at step ${withCommas(step)}`);
   const subject =
     nSeeds > 1 ? `mean ${target.metric}` : `${target.metric}${point.runs.length > 1 ? ' of the first seed' : ''}`;
   const text = `${subject} rose from ${from} to ${to}`;
   const data = { metric: target.metric, from: rise[0].value, to: rise[1].value };
-  if (results.grid.nPoints === 1) return answerNote('training/risen', `The ${text}.`, data);
+  if (results.grid.nPoints === 1) return draftOf('training/risen', `The ${text}`, data);
   const others =
     risen.length > 1 ? `; it also rose at ${risen.length - 1} other ${risen.length === 2 ? 'point' : 'points'}` : '';
-  return warningNote(
-    'training/risen',
-    `With ${quoted(namesOfPoints([point], results)[0])}, the ${text}${others}.`,
-    data,
-  );
+  const clause = `With ${quoted(namesOfPoints([point], results)[0])}, the ${text}${others}`;
+  return { ...draftOf('training/risen', clause, data), role: 'warning' };
 }

@@ -1,15 +1,13 @@
-/** Replaces an answer that would rank engines. Each operation has its own time, and its own warnings to keep. */
+/** The verdict of a sweep over engines, which are not ranked. Each operation has its own time, and its own warnings to keep. */
 
 import { isOperation, type Operation, stopConditionOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
-import type { Answer } from '../../api/report.ts';
 import { namesRead } from '../../base/expr/walk.ts';
-import { composeAnswer, withSentences } from '../../base/notes/answer.ts';
 import { warningNote } from '../../base/notes/note.ts';
 import type { Finding } from '../answers/finding.ts';
-import { divergence } from '../answers/training-answer.ts';
+import type { Verdict } from '../answers/selection.ts';
 import { compareBy } from '../comparison/compare-by.ts';
-import { describeComparison } from '../comparison/sentences/describe.ts';
+import { draftComparison } from '../comparison/sentences/describe.ts';
 import { fitAt } from '../plans/ranked-plans.ts';
 import type { Inquiry } from '../question/question.ts';
 import { lowest } from '../question/question.ts';
@@ -25,14 +23,15 @@ const TIME_METRICS: Readonly<Record<Operation, string>> = {
   train: 'wallClock',
 };
 
-export function withEngineSweep(
-  answer: Answer | undefined,
+/** `plain` is the verdict of the operation, which stands if the engines do not affect it. */
+export function engineVerdict(
+  plain: Verdict,
   { study, question, points }: Inquiry,
   { comparison, isOfChart }: Finding,
-): Answer | undefined {
+): Verdict {
   const { experiment, results } = study;
   const engines = engineAxes(experiment, results);
-  if (engines.length === 0) return answer;
+  if (engines.length === 0) return plain;
   const { run } = experiment;
   const missed = new Set(points.filter(({ point }) => results.outcomesAt(point).some(isIncomplete)));
   const valid = points.filter((point) => !missed.has(point) && fitAt(point) !== 'does not fit');
@@ -42,11 +41,11 @@ export function withEngineSweep(
     times: ranked(valid, (point) => meanOf(point, TIME_METRICS[run.sentence])),
   };
   const difference = differenceSentence(sweep);
-  if (!difference) return answer;
+  if (!difference) return plain;
   // Without a target or a chart of times, trainings are ranked by their loss. Under a time budget, their times say nothing.
   if ('stop' in run && !stopConditionOf(run) && !drawsTimes(experiment))
-    return run.stop.form === 'budget' ? answer : withSentences(answer, [difference]);
-  const [ofChart] = isOfChart && comparison ? describeComparison(comparison) : [];
+    return run.stop.form === 'budget' ? plain : { ...plain, sentences: [...plain.sentences, difference] };
+  const [ofChart] = isOfChart && comparison ? draftComparison(comparison) : [];
   // The steps of plans can have different batches.
   const isAsked = question && (experiment.goal || isOperation('pretrain', run));
   const objective = isAsked ? question : lowest(TIME_METRICS[run.sentence], study);
@@ -57,11 +56,15 @@ export function withEngineSweep(
       warningNote('engines/incomplete', `Runs are incomplete at ${missed.size} of ${points.length} points.`, {
         count: missed.size,
       }),
-    divergence({ points, results }),
     nTight > 0 &&
       warningNote('plan/tight', `${nTight} of ${points.length} plans fit tightly or not at all.`, { count: nTight }),
   ];
-  return composeAnswer([winner, difference, ...warnings], { isWarning: warnings.some(Boolean) });
+  return {
+    sentences: [winner, difference, ...warnings],
+    isWarning: warnings.some(Boolean),
+    isFirst: true,
+    omits: ['risenLoss', 'failedSpread'],
+  };
 }
 
 function drawsTimes({ charts: [chart], columns }: Experiment): boolean {

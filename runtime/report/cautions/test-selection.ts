@@ -3,38 +3,33 @@
 import type { Expr } from '../../api/expr.ts';
 import { isOperation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
-import type { ExperimentReport } from '../../api/report.ts';
 import { axesOfFold } from '../../base/expr/evaluate.ts';
 import { namesIn, partsOf } from '../../base/expr/walk.ts';
-import { withSentences } from '../../base/notes/answer.ts';
 import { warningNote } from '../../base/notes/note.ts';
 import { type AxisUse, linesOf } from '../comparison/roles.ts';
+import { TEST_METRIC } from '../held-out/test-metrics.ts';
 import type { Results } from '../results/results.ts';
 import { resultExpressions } from '../table/asked-columns.ts';
+import { defineCaution } from './caution.ts';
 
-/** Also matches inside the name of an extreme over the steps. */
-export const TEST_METRIC = /\b(?:test|ownTest)[A-Z]\w*/;
-
-/** `goals` are the expressions by which settings were selected. */
-export function withTestSelectionNote(
-  report: ExperimentReport,
-  { run, search, columns }: Experiment,
-  goals: readonly Expr[],
-): ExperimentReport {
-  const { answer } = report;
-  if (!answer || !isOperation('train', run)) return report;
-  const names = new Set(goals.flatMap((expr) => [...namesIn(expr)]));
-  for (const name of names) {
-    const column = columns.find((one) => one.name === name);
-    if (column) for (const read of namesIn(column.expr)) names.add(read);
-    const metric = column ? undefined : TEST_METRIC.exec(name)?.[0];
-    if (!metric) continue;
+export const testSelection = defineCaution({
+  find({ study: { planned }, goals }) {
+    if (!isOperation('train', planned.run)) return undefined;
+    const names = new Set(goals.flatMap((expr) => [...namesIn(expr)]));
+    for (const name of names) {
+      const column = planned.columns.find((one) => one.name === name);
+      if (column) for (const read of namesIn(column.expr)) names.add(read);
+      const metric = column ? undefined : TEST_METRIC.exec(name)?.[0];
+      if (metric) return { metric };
+    }
+    return undefined;
+  },
+  word({ metric }, { study: { planned } }) {
     const instead = metric.endsWith('Accuracy') ? 'validationAccuracy' : 'validationLoss';
-    const note = `This result is optimistic, because the ${search ? 'search' : 'grid'} selects on \`${metric}\`: tune on \`${instead}\`, with \`prepared(data, validation: 20%)\` or the key \`val\` in Python.`;
-    return { ...report, answer: withSentences(answer, [warningNote('search/test-selection', note, { metric })]) };
-  }
-  return report;
-}
+    const text = `This result is optimistic, because the ${planned.search ? 'search' : 'grid'} selects on \`${metric}\`: tune on \`${instead}\`, with \`prepared(data, validation: 20%)\` or the key \`val\` in Python.`;
+    return warningNote('search/test-selection', text, { metric });
+  },
+});
 
 /** The expressions whose best value a goal selects, or a fold over a numeric axis such as `max(testAccuracy, over: lr)`. */
 export function goalsOfGrid(experiment: Experiment, { grid, quantities }: Results): readonly Expr[] {

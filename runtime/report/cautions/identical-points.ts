@@ -1,38 +1,40 @@
 /** Says so if the points along an axis have the same results, which would otherwise read as a finding. */
-import type { Experiment } from '../../api/plan.ts';
-import type { Answer } from '../../api/report.ts';
 import type { FailureRecord, SummaryRecord } from '../../api/run.ts';
-import { composeAnswer, sentencesOf, withSentences } from '../../base/notes/answer.ts';
-import { answerNote, warningNote } from '../../base/notes/note.ts';
-import type { Results } from '../results/results.ts';
-import { quoted } from './words.ts';
+import { quoted } from '../answers/words.ts';
+import { draftOf } from '../comparison/sentences/draft.ts';
+import { defineCaution } from './caution.ts';
 
 type Run = SummaryRecord | FailureRecord;
 
 /** Relative. Another order of a sum is not another result. */
 const TOLERANCE = 1e-11;
 
-export function withIdenticalPoints(
-  answer: Answer | undefined,
-  { axes, claims }: Experiment,
-  { finished }: Results,
-): Answer | undefined {
-  const runs = finished.filter((run) => run !== undefined);
-  const varied = axes
-    .map((group) => group.axes.map(({ name }) => name))
-    .filter((names) => runs.some((run) => names.some((name) => run.axes[name] !== runs[0].axes[name])));
-  const identical = varied.filter((names) => areIdenticalAlong(names, runs));
-  if (identical.length === 0) return answer;
-  const names = identical.flat().map(quoted).join(' and ');
-  const hasCurves = runs.some((run) => run.type === 'summary' && (run.course ?? run.trace));
-  const sentence = `The points along ${names} are identical in every metric${hasCurves ? ' and curve' : ''}.`;
-  const code = 'sweep/identical';
-  if (!answer) return composeAnswer([answerNote(code, sentence)]);
-  if (identical.length < varied.length) return withSentences(answer, [warningNote(code, sentence)]);
+export const identicalPoints = defineCaution({
+  find({ study: { planned, results } }, { sentences }) {
+    const runs = results.finished.filter((run) => run !== undefined);
+    const varied = planned.axes
+      .map((group) => group.axes.map(({ name }) => name))
+      .filter((names) => runs.some((run) => names.some((name) => run.axes[name] !== runs[0].axes[name])));
+    const identical = varied.filter((names) => areIdenticalAlong(names, runs));
+    if (identical.length === 0) return undefined;
+    const hasCurves = runs.some((run) => run.type === 'summary' && (run.course ?? run.trace));
+    const hasVerdict = sentences.some(Boolean);
+    const isEverywhere = identical.length === varied.length;
+    return {
+      axes: identical.flat(),
+      hasCurves,
+      isAnswer: isEverywhere || !hasVerdict,
+      isSevere: isEverywhere && hasVerdict,
+    };
+  },
+  word({ axes, hasCurves, isAnswer }) {
+    const clause = `The points along ${axes.map(quoted).join(' and ')} are identical in every metric${hasCurves ? ' and curve' : ''}`;
+    return { ...draftOf('sweep/identical', clause), role: isAnswer ? 'answer' : 'warning' };
+  },
+  place: ({ isAnswer }) => (isAnswer ? 'first' : 'last'),
   // Claims can state that results are equal on purpose.
-  const isWarning = answer.isWarning || claims.length === 0;
-  return composeAnswer([answerNote(code, sentence), ...sentencesOf(answer)], { isWarning });
-}
+  isSevere: ({ isSevere }, { study }) => isSevere && study.planned.claims.length === 0,
+});
 
 /** Compares the runs that have the same seed and the same values of all other axes. */
 function areIdenticalAlong(names: readonly string[], runs: readonly Run[]): boolean {

@@ -3,10 +3,11 @@ import type { Note } from '../../api/note.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { hasNonFiniteLoss, NOT_FINITE } from '../../base/notes/non-finite-loss.ts';
 import { answerNote, warningNote } from '../../base/notes/note.ts';
+import type { Reported } from '../answers/selection.ts';
+import { counted, quoted } from '../answers/words.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
 import type { FinishedPoint } from '../results/finished-points.ts';
-import type { Results } from '../results/results.ts';
-import { counted, quoted } from './words.ts';
+import { defineCaution } from './caution.ts';
 
 const MAX_NAMED = 2;
 
@@ -18,9 +19,17 @@ const dataOf = ({ structuredNotes }: SummaryRecord): NonNullable<Note['data']> =
 
 const totalOf = (values: readonly unknown[]): number => values.reduce((sum: number, value) => sum + Number(value), 0);
 
-export function nonFiniteLoss(points: readonly FinishedPoint[], results: Results): Note | undefined {
-  const affected = points.filter(({ runs }) => runs.some(hasNonFiniteLoss));
-  if (affected.length === 0) return undefined;
+export const nonFiniteLoss = defineCaution({
+  find({ points }) {
+    const affected = points.filter(({ runs }) => runs.some(hasNonFiniteLoss));
+    return affected.length > 0 ? affected : undefined;
+  },
+  word,
+  place: () => 'first',
+  isSevere: () => true,
+});
+
+function word(affected: readonly FinishedPoint[], { study: { results }, points }: Reported): Note {
   const all = points.flatMap(({ runs }) => runs);
   const runs = all.filter(hasNonFiniteLoss);
   const isNamed = results.grid.nPoints > 1 && affected.length <= MAX_NAMED;
@@ -39,6 +48,6 @@ export function nonFiniteLoss(points: readonly FinishedPoint[], results: Results
     const head = `${nOutside} of ${counted(nParticles, 'particle')} ${nOutside === 1 ? 'is' : 'are'} outside the support of the density`;
     return createNote(NOT_FINITE, `${head}${where}${cause}. ${SAMPLE_LOGARITHM}`, { ...data, nOutside, nParticles });
   }
-  const word = values.every(({ value }) => value === values[0].value) ? values[0].value : 'not finite';
-  return createNote(NOT_FINITE, `The final loss is ${word}${where}${cause}.`, data);
+  const state = values.every(({ value }) => value === values[0].value) ? values[0].value : 'not finite';
+  return createNote(NOT_FINITE, `The final loss is ${state}${where}${cause}.`, data);
 }

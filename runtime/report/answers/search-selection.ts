@@ -1,0 +1,140 @@
+/** The trials of a search that its result reports, with their verdict and the default charts. */
+
+import type { Note } from '../../api/note.ts';
+import { operationOf } from '../../api/operations.ts';
+import type { Chart, Experiment } from '../../api/plan.ts';
+import type { ExperimentReport } from '../../api/report.ts';
+import type { RunRecord } from '../../api/run.ts';
+import { answerNote } from '../../base/notes/note.ts';
+import { answersOfSearches, BEST_POINT, isPartial } from '../../charts/drawing/search-answer.ts';
+import { isSummary } from '../../charts/tables/summary-table.ts';
+import { scoresOfMetric, testMetricBeside } from '../comparison/companions.ts';
+import { compareBy } from '../comparison/compare-by.ts';
+import { scoreboardOf } from '../comparison/scoreboard.ts';
+import { draftComparison } from '../comparison/sentences/describe.ts';
+import { storedComparison } from '../comparison/stored.ts';
+import { createStudy, type Study } from '../comparison/study.ts';
+import { planCharts } from '../default-charts/plan-charts.ts';
+import { settingCharts } from '../default-charts/setting-charts.ts';
+import { testMetricsOf } from '../held-out/test-metrics.ts';
+import { questionOf } from '../question/question.ts';
+import { type FinishedPoint, finishedPoints } from '../results/finished-points.ts';
+import { viewsOf } from '../search/create-search-report.ts';
+import { showsAllTrials } from '../search/shows-all-trials.ts';
+import { resultsOfView } from '../search/views.ts';
+import { bestRuns, tunedCharts, tunedTable } from '../tuned/tuned-charts.ts';
+import { tuningOf } from '../tuned/tuning.ts';
+import { describeChart } from './chart-answer.ts';
+import { droppedSettings } from './dropped-settings.ts';
+import { findingOf } from './finding.ts';
+import { planAnswer } from './plan-answer.ts';
+import type { Drawing, Selection, Verdict } from './selection.ts';
+import { afterTuning, tunedAnswer } from './tuned-answer.ts';
+import { rounded } from './words.ts';
+
+export function selectFromSearch(
+  data: ExperimentReport,
+  experiment: Experiment,
+  records: readonly RunRecord[],
+): Selection {
+  const { searches = [], progress } = data;
+  const views = viewsOf(experiment, records);
+  const [ofAll, ofBest] = [views.all, views.best].map((view) =>
+    createStudy(view.experiment, resultsOfView(view), experiment),
+  );
+  const tried = finishedPoints(ofAll.results);
+  const goals = experiment.search?.goals.map(({ expr }) => expr) ?? [];
+  const isRunning = progress.done < progress.total;
+  const reported = {
+    study: ofAll,
+    question: questionOf(ofBest),
+    points: tried,
+    tried,
+    goals,
+    isPartial: isRunning,
+    ofBest,
+  };
+  if (searches.length === 0)
+    return { data, reported, judge: () => ({ sentences: [] }), draw: () => ({ charts: data.charts }) };
+  const tuning = tuningOf(experiment, records);
+  const isSingle = searches.length === 1 && goals.length === 1;
+  // A search over the parallel layouts of a model is answered like any other list of plans.
+  const isOfPlans = operationOf(experiment.run).isScreened && isSingle;
+
+  function judge(): Verdict {
+    const best = (tuning && tunedAnswer(tuning)) ?? ((isOfPlans && bestPlan(ofAll, tried)) || bestOf(data, ofBest));
+    const dropped = droppedSettings(experiment, views.ranked, ofBest.results);
+    const omits = [
+      'divergence',
+      'risenLoss',
+      'failedSpread',
+      'avoidedCable',
+      'collisions',
+      'otherJobs',
+      'timeShares',
+      'identicalPoints',
+      'moments',
+    ];
+    return { ...best, sentences: [...best.sentences, ...dropped], searches, isFirst: true, omits };
+  }
+
+  function draw(): Drawing {
+    const studyOf = (chart: Chart): Study => (showsAllTrials(chart, experiment) ? ofAll : ofBest);
+    const written = experiment.charts.map((chart, i) => describeChart(chart, data.charts[i], studyOf(chart)).model);
+    const ofSearch = data.charts.slice(written.length);
+    const [first] = experiment.charts;
+    const drawn = first ? { ...studyOf(first), args: first.args } : tuning && bestRuns(tuning);
+    if (tuning) {
+      const own = written.length === 0 ? tunedCharts(tuning) : written.some(isSummary) ? [] : [tunedTable(tuning)];
+      return { charts: [...written, ...own, ...ofSearch], drawn };
+    }
+    if (written.length > 0) return { charts: [...written, ...ofSearch], drawn };
+    const own = isOfPlans
+      ? planCharts(experiment, ofAll.results, tried)
+      : settingCharts(experiment, ofAll.results, tried, isSingle ? searches[0].best[0] : undefined);
+    // With two goals, their front is the answer.
+    return { charts: goals.length > 1 ? [...ofSearch, ...own] : [...own, ...ofSearch] };
+  }
+
+  return { data, reported, judge, draw };
+}
+
+function bestPlan(trials: Study, points: readonly FinishedPoint[]): Verdict | undefined {
+  const finding = findingOf(trials, questionOf(trials), []);
+  const verdict = planAnswer(trials.planned, trials.results, points, finding);
+  if (verdict.sentences.length === 0) return undefined;
+  return { ...verdict, comparison: finding.comparison && storedComparison(finding.comparison, trials) };
+}
+
+/** Several searches are compared at their best points. */
+function bestOf(report: ExperimentReport, study: Study): Verdict {
+  const { searches = [] } = report;
+  const question = questionOf(study);
+  const comparison = question && searches.length > 1 ? compareBy(study, question) : undefined;
+  const [verdict, second] = comparison ? draftComparison(comparison).map(afterTuning) : [];
+  if (comparison && verdict) {
+    return {
+      sentences: [{ ...verdict, code: BEST_POINT, data: { ...verdict.data, isFound: true } }, second],
+      comparison: storedComparison(comparison, study),
+      scoreboard: scoreboardOf(comparison.main, study),
+    };
+  }
+  const found = searches.find(({ best }) => best.length > 0 && !isPartial(best[0]));
+  // If no search has a point to name, the reason covers the runs of all of them.
+  const isCommon = searches.every(({ best, nearest }) => best.length === 0 && !nearest);
+  const described = found ?? (isCommon ? { ...searches[0], at: {} } : searches[0]);
+  const [{ best }] = answersOfSearches({ ...report, searches: [described] });
+  const head = found ? `Best${searches.length > 1 ? ' at' : ':'}` : 'There is no best point:';
+  const verdictOfSearch = answerNote(BEST_POINT, `${head} ${best}.`, { isFound: found !== undefined });
+  const tested = found && question && searches.length === 1 && testValueOf(study, question.figure.label);
+  return { sentences: [verdictOfSearch, tested], isWarning: !found };
+}
+
+/** After a choice on the validation samples: the same metric of the best point on the test samples. */
+function testValueOf(best: Study, goal: string): Note | undefined {
+  const metric = testMetricsOf(best.experiment).find((name) => name === testMetricBeside(goal));
+  const score = metric && scoresOfMetric(best, metric)(0);
+  if (!score || score.shortfall) return undefined;
+  const text = `On the test samples, the ${metric} is ${rounded(score.value)}.`;
+  return answerNote('training/test-values', text, { [metric]: score.value, continuesAnswer: true });
+}

@@ -1,0 +1,54 @@
+/** The one list of cautions, for sweeps, tuned grids and searches alike. */
+
+import type { Reported, Verdict } from '../answers/selection.ts';
+import { avoidedCable } from './avoided-cable.ts';
+import { busiestLink } from './busiest-link.ts';
+import type { Caution, Found } from './caution.ts';
+import { collisions } from './collisions.ts';
+import { divergence } from './divergence.ts';
+import { failedSpread } from './failed-spread.ts';
+import { finalWeights } from './final-weights.ts';
+import { freeWork } from './free-work.ts';
+import { identicalPoints } from './identical-points.ts';
+import { largeLabels } from './large-labels.ts';
+import { moments } from './moments.ts';
+import { noBetterThanConstant } from './no-better-than-constant.ts';
+import { nonFiniteLoss } from './non-finite-loss.ts';
+import { otherJobs } from './other-jobs.ts';
+import { overfitting } from './overfitting.ts';
+import { risenLoss } from './risen-loss.ts';
+import { roundsPerStep } from './rounds-per-step.ts';
+import { testSelection } from './test-selection.ts';
+import { testValues } from './test-values.ts';
+import { timeShares } from './time-shares.ts';
+
+/** Cautions with the same place are worded in this order. */
+export const CAUTIONS: Readonly<Record<string, Caution>> = {
+  nonFiniteLoss,
+  divergence,
+  risenLoss,
+  failedSpread,
+  avoidedCable,
+  collisions,
+  otherJobs,
+  timeShares,
+  busiestLink,
+  identicalPoints,
+  testValues,
+  overfitting,
+  noBetterThanConstant,
+  finalWeights,
+  freeWork,
+  testSelection,
+  largeLabels,
+  roundsPerStep,
+  moments,
+};
+
+export function findCautions(reported: Reported, verdict: Verdict): readonly Found[] {
+  if (reported.points.length === 0) return [];
+  return Object.entries(CAUTIONS).flatMap(([name, caution]) => {
+    const facts = verdict.omits?.includes(name) ? undefined : caution.find(reported, verdict);
+    return facts === undefined ? [] : { caution, facts };
+  });
+}
