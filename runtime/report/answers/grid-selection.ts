@@ -4,6 +4,7 @@ import { isOperation, type Operation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { ChartModel, ExperimentReport } from '../../api/report.ts';
 import { answerNote } from '../../base/notes/note.ts';
+import { divergence } from '../cautions/divergence.ts';
 import { goalsOfGrid } from '../cautions/test-selection.ts';
 import { isFromOutside } from '../charts/charts.ts';
 import type { Standings } from '../comparison/compare.ts';
@@ -19,8 +20,10 @@ import { trainingCharts } from '../default-charts/training-chart.ts';
 import { changeInGrid } from '../engines/engine-changes.ts';
 import { engineVerdict } from '../engines/engine-verdict.ts';
 import { type Inquiry, type Question, questionOf } from '../question/question.ts';
+import { hasTestCases } from '../question/test-cases.ts';
 import { finishedPoints } from '../results/finished-points.ts';
 import type { Results } from '../results/results.ts';
+import { reportedTrials } from '../search/representative.ts';
 import { bestRuns, tunedCharts, withChartOverRate } from '../tuned/tuned-charts.ts';
 import { type Tuning, tuningOfGrid } from '../tuned/tuning.ts';
 import { type DescribedChart, describeChart } from './chart-answer.ts';
@@ -67,11 +70,24 @@ export function selectFromGrid(
   const tuning = tried.length > 0 ? tuningOfGrid(study, question) : undefined;
   const goals = [...goalsOfGrid(experiment, results), ...(tuning ? [tuning.goal.expr] : [])];
   const isPartial = data.progress.done < data.progress.total;
-  const reported = { study, question, points: tried, tried, goals, isPartial };
+  const all = { study, question, points: tried, tried, goals, isPartial };
+  const tuned = tuning && !hasTestCases(study) ? tunedAnswer(tuning) : undefined;
+  const trials = tuned && tuning?.ranked.flatMap((own, i) => reportedTrials(own, tuning.firsts[i]));
+  const chosen = trials && new Set(trials.map(({ point }) => point));
+  const reported = chosen ? { ...all, points: tried.filter(({ point }) => chosen.has(point)) } : all;
 
   function judge(): Verdict {
     if (tried.length === 0) return allFailed(data);
-    return testAnswer(study, data.expectations) ?? (tuning && tunedAnswer(tuning)) ?? plainAnswer(reported, written);
+    if (!tuned) return testAnswer(study, data.expectations) ?? plainAnswer(reported, written);
+    // Some learning rates are expected to diverge, so their number is only a description.
+    const others = tried.filter(({ point }) => !chosen?.has(point));
+    const discarded = { ...all, points: others, tried: others };
+    const diverged = divergence.find(discarded);
+    const remark = { code: 'search/diverged', role: 'description', lead: 'Among the discarded settings,' } as const;
+    return {
+      ...tuned,
+      sentences: [...tuned.sentences, diverged && { ...divergence.word(diverged, discarded), ...remark }],
+    };
   }
 
   function draw({ standings }: Verdict): Drawing {

@@ -80,8 +80,7 @@ export function samplesOf(results: Results, points: readonly FinishedPoint[]): r
   });
 }
 
-export const seedsText = ({ nRepeats }: Results): string =>
-  nRepeats > 1 ? `averaged over ${nRepeats} seeds` : 'one seed';
+export const seedsText = (nSeeds: number): string => (nSeeds > 1 ? `averaged over ${nSeeds} seeds` : 'one seed');
 
 function estimatesClause(samples: readonly Sample[], results: Results): string {
   if (samples.length > MAX_POINTS) {
@@ -89,7 +88,7 @@ function estimatesClause(samples: readonly Sample[], results: Results): string {
     const name = firsts.every((one) => one.name === firsts[0].name) ? quoted(firsts[0].name) : 'the first weight';
     const means = rangeText(firsts.map(({ mean }) => mean));
     const deviations = rangeText(firsts.map(({ deviation }) => deviation));
-    return `Over ${counted(samples.length, 'point')}, the mean of ${name} is ${means}, and its standard deviation ${deviations} (${seedsText(results)})`;
+    return `Over ${counted(samples.length, 'point')}, the mean of ${name} is ${means}, and its standard deviation ${deviations} (${seedsText(results.nRepeats)})`;
   }
   const nShown = Math.floor(MAX_ESTIMATES / samples.length);
   const clauses = samples.map(
@@ -97,7 +96,7 @@ function estimatesClause(samples: readonly Sample[], results: Results): string {
       `${name || `The sample of ${counted(nParticles, 'particle')}`} gives ${andList(weights.slice(0, nShown).map(estimateText))}`,
   );
   const rest = fitsInSentence(samples) ? '' : '; the notes have the other weights';
-  return `${clauses.join('; ')} (mean ± standard deviation, ${seedsText(results)}${rest})`;
+  return `${clauses.join('; ')} (mean ± standard deviation, ${seedsText(results.nRepeats)}${rest})`;
 }
 
 /** Both numbers end at the second digit of the deviation, or at the third if it begins with 1 or 2. */

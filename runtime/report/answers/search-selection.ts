@@ -19,9 +19,13 @@ import { settingCharts } from '../default-charts/setting-charts.ts';
 import { testMetricsOf } from '../held-out/test-metrics.ts';
 import { questionOf } from '../question/question.ts';
 import { type FinishedPoint, finishedPoints } from '../results/finished-points.ts';
-import { viewsOf } from '../search/create-search-report.ts';
+import { type Views, viewsOf } from '../search/create-search-report.ts';
+import { resultsOfTrial } from '../search/judge-trial.ts';
+import { reportedTrials } from '../search/representative.ts';
 import { showsAllTrials } from '../search/shows-all-trials.ts';
+import type { TrialRecord } from '../search/trials.ts';
 import { resultsOfView } from '../search/views.ts';
+import type { Outcome } from '../statistics/outcomes.ts';
 import { bestRuns, tunedCharts, tunedTable } from '../tuned/tuned-charts.ts';
 import { tuningOf } from '../tuned/tuning.ts';
 import { describeChart } from './chart-answer.ts';
@@ -45,15 +49,11 @@ export function selectFromSearch(
   const tried = finishedPoints(ofAll.results);
   const goals = experiment.search?.goals.map(({ expr }) => expr) ?? [];
   const isRunning = progress.done < progress.total;
-  const reported = {
-    study: ofAll,
-    question: questionOf(ofBest),
-    points: tried,
-    tried,
-    goals,
-    isPartial: isRunning,
-    ofBest,
-  };
+  // A run with a fresh seed has no place among the trials, so its own results tell how it has ended.
+  const outcomeOf = (run: TrialRecord): Outcome => resultsOfTrial(experiment, run).outcomesAt(0)[0];
+  const study = { ...ofAll, results: { ...ofAll.results, outcomeOf } };
+  const points = reportedPoints(views, tried);
+  const reported = { study, question: questionOf(ofBest), points, tried, goals, isPartial: isRunning };
   if (searches.length === 0)
     return { data, reported, judge: () => ({ sentences: [] }), draw: () => ({ charts: data.charts }) };
   const tuning = tuningOf(experiment, records);
@@ -64,18 +64,7 @@ export function selectFromSearch(
   function judge(): Verdict {
     const best = (tuning && tunedAnswer(tuning)) ?? ((isOfPlans && bestPlan(ofAll, tried)) || bestOf(data, ofBest));
     const dropped = droppedSettings(experiment, views.ranked, ofBest.results);
-    const omits = [
-      'divergence',
-      'risenLoss',
-      'failedSpread',
-      'avoidedCable',
-      'collisions',
-      'otherJobs',
-      'timeShares',
-      'identicalPoints',
-      'moments',
-    ];
-    return { ...best, sentences: [...best.sentences, ...dropped], searches, isFirst: true, omits };
+    return { ...best, sentences: [...best.sentences, ...dropped], searches, isFirst: true };
   }
 
   function draw(): Drawing {
@@ -97,6 +86,19 @@ export function selectFromSearch(
   }
 
   return { data, reported, judge, draw };
+}
+
+/** A reported trial has the runs whose values the answer gives: those with fresh seeds, if the seed matters. */
+function reportedPoints({ ranked, representatives }: Views, tried: readonly FinishedPoint[]): readonly FinishedPoint[] {
+  const reported = new Set(
+    ranked.flatMap((own, i) => reportedTrials(own, representatives[i]).map(({ point }) => point)),
+  );
+  const trials = ranked.flat().sort((a, b) => a.point - b.point);
+  return tried.flatMap(({ point, runs }) => {
+    if (!reported.has(trials[point].point)) return [];
+    const fresh = trials[point].fresh.filter((run) => run.type === 'summary');
+    return { point, runs: fresh.length > 1 ? fresh : runs };
+  });
 }
 
 function bestPlan(trials: Study, points: readonly FinishedPoint[]): Verdict | undefined {

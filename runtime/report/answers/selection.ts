@@ -18,7 +18,6 @@ export interface Reported extends Inquiry {
   readonly goals: readonly Expr[];
   /** Whether runs are still missing. */
   readonly isPartial: boolean;
-  readonly ofBest?: Inquiry['study'];
 }
 
 export interface Verdict {
@@ -31,8 +30,6 @@ export interface Verdict {
   readonly scoreboard?: HeatmapModel;
   /** Absent for test cases, and for a tuned comparison, whose charts already show its criterion. */
   readonly standings?: Standings;
-  /** The names of the cautions that this kind of answer does not get. */
-  readonly omits?: readonly string[];
 }
 
 export interface Drawing {

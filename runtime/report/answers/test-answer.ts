@@ -15,5 +15,5 @@ export function testAnswer(study: Study, claims: readonly ClaimResult[]): Verdic
   const verb = claims.length === 1 ? 'holds' : 'hold';
   const text = `${nHeld} of ${counted(claims.length, 'claim')} ${verb} in ${counted(nCases, 'test case')}.`;
   const verdict = answerNote('claims/test-cases', text, { nHeld, nClaims: claims.length, nCases });
-  return { sentences: [verdict], isFirst: true, omits: ['failedSpread'] };
+  return { sentences: [verdict], isFirst: true };
 }

@@ -42,25 +42,24 @@ export function trainingAnswer(reported: Reported, finding: Finding): Verdict {
   const followed = followedTarget(question, experiment);
   const target = { ...followed, unit: shownAsOf(followed.metric, experiment) ?? followed.unit };
   const training = { experiment, results, points, target };
-  const omits = ['failedSpread'];
   if (question?.criterion.form === 'target' && finding.comparison) {
     const nArrived = results.finished.filter((run) => run && results.outcomeOf(run) === 'reached').length;
     const sentences = arrivals(training, finding.comparison, nArrived);
-    return { sentences, isWarning: nArrived < results.nFinished, isFirst: true, omits };
+    return { sentences, isWarning: nArrived < results.nFinished, isFirst: true };
   }
-  if (finding.statement) return { sentences: [finding.statement], omits };
+  if (finding.statement) return { sentences: [finding.statement] };
   const estimates = finding.comparison ? [] : samplerSentences(target.metric, results, points);
-  if (estimates.length > 0) return { sentences: estimates, omits };
+  if (estimates.length > 0) return { sentences: estimates };
   const isRanked = results.grid.nPoints > 1 && finding.comparison?.main.criterion.quantity.label === 'divergence';
   const fit = experiment.charts.length === 0 && divergenceSentence(results, points, isRanked);
   if (results.grid.nPoints > 1) return { sentences: [...lastValues(training, finding), fit] };
   const caveat = finding.comparison?.main.caveat;
   const single = singleRun(training);
   const rise = risenLoss.find(reported);
-  if (!rise || !single) return { sentences: [single && withCaveat(single, caveat), fit], omits };
+  if (!rise || !single) return { sentences: [single && withCaveat(single, caveat), fit] };
   // The rise of the only run is its result.
   const risen = risenLoss.word(rise, reported);
-  return { sentences: [withCaveat(risen, caveat), besideRise(risen, single, target)], isWarning: true, omits };
+  return { sentences: [withCaveat(risen, caveat), besideRise(risen, single, target)], isWarning: true };
 }
 
 /** What the sentence about a risen loss leaves out: the start of a run that fell at first, or the metric of the chart. */

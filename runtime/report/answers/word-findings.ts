@@ -31,11 +31,9 @@ export function wordFindings({ data, reported }: Selection, verdict: Verdict, ca
   const finished = sentences.map((one) => finish(one, one === qualified ? ', at these learning rates' : ''));
   const advice = fixed?.obstacle ?? `To tune each method, use \`syncline run FILE ${planned.name} --tune\`.`;
 
-  const isPartial = reported.isPartial;
-  const severe = cautions.filter(({ caution, facts }) => caution.isSevere?.(facts, reported, verdict));
-  const isWarning = isPartial
-    ? finished.some(({ code }) => code === 'train/not-finite')
-    : verdict.isWarning || severe.length > 0;
+  const { isPartial } = reported;
+  const isWarning =
+    !isPartial && (verdict.isWarning || cautions.some(({ caution, facts }) => caution.isSevere?.(facts)));
   const ofRuns = givenNotes(data).filter(
     (note) => typeof note === 'string' || !cautions.some(({ caution, facts }) => caution.replaces?.(facts, note)),
   );

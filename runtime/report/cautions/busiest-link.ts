@@ -15,13 +15,14 @@ export const busiestLink = defineCaution({
     const { point, run } = points
       .flatMap((one) => one.runs.map((record) => ({ point: one, run: record })))
       .reduce((a, b) => (severityOf(b.run) > severityOf(a.run) ? b : a));
-    const isTold = study.planned.search ? run.busiestLink?.isOverloaded : severityOf(run) >= BUSY;
-    return run.busiestLink && isTold ? { point, repeat: run.repeat, link: run.busiestLink } : undefined;
+    return run.busiestLink && severityOf(run) >= BUSY
+      ? { point, repeat: run.repeat, link: run.busiestLink }
+      : undefined;
   },
   word({ point, repeat, link }, reported) {
     const { name, utilization, isOverloaded, equallyBusy } = link;
     const seed = point.runs.length > 1 ? ` at seed ${reported.study.results.seed + repeat}` : '';
-    const where = reported.study.planned.search ? ' of some trials' : `${withPoint(point, reported)}${seed}`;
+    const where = `${withPoint(point, reported)}${seed}`;
     const warning = `Warning: the times${where} are impossible, because ${name} has carried more than its bandwidth allows.`;
     if (isOverloaded) return warningNote('link/overloaded', warning, { link: name });
     return descriptionNote('link/busiest', busyLinkText(link, where), {

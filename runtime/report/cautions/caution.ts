@@ -20,7 +20,7 @@ export interface Caution<Facts = unknown> {
   /** The default is `last`. */
   place?(facts: Facts): Place;
   /** Whether the whole answer is shown as a warning. */
-  isSevere?(facts: Facts, reported: Reported, verdict: Verdict): boolean;
+  isSevere?(facts: Facts): boolean;
   /** Whether its sentence makes a note of the runs redundant. */
   replaces?(facts: Facts, note: Note): boolean;
 }

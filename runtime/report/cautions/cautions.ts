@@ -47,8 +47,8 @@ export const CAUTIONS: Readonly<Record<string, Caution>> = {
 
 export function findCautions(reported: Reported, verdict: Verdict): readonly Found[] {
   if (reported.points.length === 0) return [];
-  return Object.entries(CAUTIONS).flatMap(([name, caution]) => {
-    const facts = verdict.omits?.includes(name) ? undefined : caution.find(reported, verdict);
+  return Object.values(CAUTIONS).flatMap((caution) => {
+    const facts = caution.find(reported, verdict);
     return facts === undefined ? [] : { caution, facts };
   });
 }

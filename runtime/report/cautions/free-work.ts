@@ -1,9 +1,12 @@
 /** Warns if an answer compares times, of which only some include compressing or aggregating. */
-import type { ReportComparison } from '../../api/comparison.ts';
+
+import type { SummaryRecord } from '../../api/run.ts';
 import { TIMED_WORK, type TimedWork } from '../../api/training.ts';
 import { warningNote } from '../../base/notes/note.ts';
 import { andList } from '../../base/text/and-list.ts';
+import type { Reported, Verdict } from '../answers/selection.ts';
 import { quoted } from '../answers/words.ts';
+import { namesOfPoints } from '../looks/point-names.ts';
 import { type FinishedPoint, isAt } from '../results/finished-points.ts';
 import { defineCaution } from './caution.ts';
 
@@ -12,8 +15,10 @@ const FREE_WORK = 'training/free-work';
 const MAX_NAMED = 3;
 
 export const freeWork = defineCaution({
-  find({ points }, { comparison }) {
-    const found = comparison ? TIMED_WORK.flatMap((work) => unequalIn(work, comparison, points) ?? []) : [];
+  find(reported, verdict) {
+    const isRelevant = reported.points.some(({ runs }) => runs.some((run) => freeWorkOf(run).length > 0));
+    const rankings = isRelevant ? rankingsByTime(reported, verdict) : [];
+    const found = TIMED_WORK.flatMap((work) => unequalIn(work, rankings) ?? []);
     return found.length > 0 ? found : undefined;
   },
   word: (found) =>
@@ -24,16 +29,33 @@ export const freeWork = defineCaution({
   replaces: (found, { code, data }) => code === FREE_WORK && found.some(({ work }) => work === data?.work),
 });
 
-/** The first ranking by time that has both candidates who pay for the work, and candidates who do not. */
-function unequalIn(work: TimedWork, { criteria }: ReportComparison, points: readonly FinishedPoint[]) {
-  const rankings = criteria.filter(({ quantity }) => quantity.unit === 's').flatMap(({ conditions }) => conditions);
-  for (const { ranking } of rankings) {
-    const candidates = ranking.map(({ name, point }) => {
-      const runs = points.find((one) => point && isAt(one, point))?.runs ?? [];
-      const notes = runs.flatMap(({ structuredNotes }) => structuredNotes ?? []);
-      const note = notes.find(({ code, data }) => code === FREE_WORK && data?.work === work);
-      return { name, note, isTimed: runs.some(({ timedWork }) => timedWork?.includes(work)) };
-    });
+const freeWorkOf = ({ structuredNotes = [] }: SummaryRecord) =>
+  structuredNotes.filter(({ code }) => code === FREE_WORK);
+
+type Ranking = readonly (Pick<FinishedPoint, 'runs'> & { readonly name: string })[];
+
+/** Without a comparison, the best point of a search has beaten its other trials. */
+function rankingsByTime({ study, question, tried }: Reported, { comparison }: Verdict): readonly Ranking[] {
+  if (!comparison) {
+    const names = namesOfPoints(tried, study.results);
+    return question?.figure.unit === 's' ? [tried.map(({ runs }, i) => ({ name: names[i], runs }))] : [];
+  }
+  const conditions = comparison.criteria
+    .filter(({ quantity }) => quantity.unit === 's')
+    .flatMap((one) => one.conditions);
+  return conditions.map(({ ranking }) =>
+    ranking.map(({ name, point }) => ({ name, runs: tried.find((one) => point && isAt(one, point))?.runs ?? [] })),
+  );
+}
+
+/** The first ranking that has both candidates who pay for the work, and candidates who do not. */
+function unequalIn(work: TimedWork, rankings: readonly Ranking[]) {
+  for (const ranking of rankings) {
+    const candidates = ranking.map(({ name, runs }) => ({
+      name,
+      note: runs.flatMap(freeWorkOf).find(({ data }) => data?.work === work),
+      isTimed: runs.some(({ timedWork }) => timedWork?.includes(work)),
+    }));
     const free = candidates.filter(({ note }) => note);
     const timed = candidates.filter(({ note, isTimed }) => isTimed && !note);
     if (free[0]?.note && timed.length > 0) return { work, timed, free, reason: free[0].note.text };

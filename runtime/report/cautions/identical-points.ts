@@ -2,6 +2,7 @@
 import type { FailureRecord, SummaryRecord } from '../../api/run.ts';
 import { quoted } from '../answers/words.ts';
 import { draftOf } from '../comparison/sentences/draft.ts';
+import { isStopped } from '../search/trials.ts';
 import { defineCaution } from './caution.ts';
 
 type Run = SummaryRecord | FailureRecord;
@@ -10,21 +11,22 @@ type Run = SummaryRecord | FailureRecord;
 const TOLERANCE = 1e-11;
 
 export const identicalPoints = defineCaution({
-  find({ study: { planned, results } }, { sentences }) {
-    const runs = results.finished.filter((run) => run !== undefined);
+  find({ study: { planned, results }, points, tried }, { sentences }) {
+    // Stopped trials agree because they have no values.
+    const runs = results.finished.filter((run) => run !== undefined).filter((run) => !isStopped(run));
     const varied = planned.axes
       .map((group) => group.axes.map(({ name }) => name))
       .filter((names) => runs.some((run) => names.some((name) => run.axes[name] !== runs[0].axes[name])));
-    const identical = varied.filter((names) => areIdenticalAlong(names, runs));
-    if (identical.length === 0) return undefined;
-    const hasCurves = runs.some((run) => run.type === 'summary' && (run.course ?? run.trace));
-    const hasVerdict = sentences.some(Boolean);
-    const isEverywhere = identical.length === varied.length;
+    // A search over two ranges has no trials that differ in only one of them.
+    const isEverywhere = varied.length > 0 && areIdenticalAlong(varied.flat(), runs);
+    const axes = varied.filter((names) => isEverywhere || areIdenticalAlong(names, runs)).flat();
+    if (axes.length === 0) return undefined;
     return {
-      axes: identical.flat(),
-      hasCurves,
-      isAnswer: isEverywhere || !hasVerdict,
-      isSevere: isEverywhere && hasVerdict,
+      axes,
+      hasCurves: runs.some((run) => run.type === 'summary' && (run.course ?? run.trace)),
+      isAnswer: (isEverywhere && points.length === tried.length) || !sentences.some(Boolean),
+      // Claims can state that results are equal on purpose.
+      isSevere: isEverywhere && planned.claims.length === 0,
     };
   },
   word({ axes, hasCurves, isAnswer }) {
@@ -32,30 +34,38 @@ export const identicalPoints = defineCaution({
     return { ...draftOf('sweep/identical', clause), role: isAnswer ? 'answer' : 'warning' };
   },
   place: ({ isAnswer }) => (isAnswer ? 'first' : 'last'),
-  // Claims can state that results are equal on purpose.
-  isSevere: ({ isSevere }, { study }) => isSevere && study.planned.claims.length === 0,
+  isSevere: ({ isSevere }) => isSevere,
 });
 
-/** Compares the runs that have the same seed and the same values of all other axes. */
-function areIdenticalAlong(names: readonly string[], runs: readonly Run[]): boolean {
-  const first = new Map<string, Run>();
-  let hasPair = false;
+/**
+ * Compares the runs that have the same seed and the same values of all other axes. A search leaves out combinations, so
+ * at least one such group must have all the values that were tried.
+ */
+function areIdenticalAlong(names: readonly string[], all: readonly Run[]): boolean {
+  const runs = all.filter(({ axes }) => names.some((name) => name in axes));
+  const groups = new Map<string, Run[]>();
   for (const run of runs) {
     const others = Object.entries(run.axes).filter(([name]) => !names.includes(name));
     const key = JSON.stringify([run.repeat, others]);
-    const earlier = first.get(key);
-    if (!earlier) first.set(key, run);
-    else if (run.type === 'summary' && earlier.type === 'summary') {
-      if (!haveSameResults(earlier, run)) return false;
-      // Diverged runs agree because they have no values.
-      hasPair ||= !run.metrics.diverged;
-    } else if (run.type !== earlier.type) return false;
+    const group = groups.get(key);
+    if (!group) groups.set(key, [run]);
+    else if (haveSameResults(group[0], run)) group.push(run);
+    else return false;
   }
-  return hasPair;
+  const nValues = new Set(runs.map(({ axes }) => JSON.stringify(names.map((name) => axes[name])))).size;
+  // Failed and diverged runs agree because they have no values.
+  const hasValues = (run: Run): boolean => run.type === 'summary' && !run.metrics.diverged;
+  return nValues > 1 && [...groups.values()].some((group) => group.length >= nValues && hasValues(group[0]));
 }
 
-const haveSameResults = (one: SummaryRecord, other: SummaryRecord): boolean =>
-  (['metrics', 'course', 'trace', 'particles', 'field'] as const).every((part) => areEqual(one[part], other[part]));
+function haveSameResults(one: Run, other: Run): boolean {
+  if (one.type === 'failure' || other.type === 'failure') return one.type === other.type;
+  // The best trial of a search has more samples than the others.
+  const curves = one.course?.steps.length === other.course?.steps.length ? (['course'] as const) : [];
+  return (['metrics', ...curves, 'trace', 'particles', 'field'] as const).every((part) =>
+    areEqual(one[part], other[part]),
+  );
+}
 
 function areEqual(one: unknown, other: unknown): boolean {
   if (typeof one === 'number' && typeof other === 'number')

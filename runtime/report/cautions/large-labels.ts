@@ -5,10 +5,7 @@ import { rounded } from '../answers/words.ts';
 import { defineCaution } from './caution.ts';
 
 export const largeLabels = defineCaution({
-  find({ points }, { comparison }) {
-    // Tuning tries rates that are too large on any labels.
-    const entries = comparison?.criteria[0].conditions.flatMap(({ ranking }) => ranking) ?? [];
-    if (entries.length > 0 && entries.every(({ tuned, shortfall }) => tuned && !shortfall)) return undefined;
+  find({ points }) {
     const notes = points.flatMap(({ runs }) =>
       runs.flatMap((run) => (run.metrics.diverged && run.structuredNotes) || []),
     );

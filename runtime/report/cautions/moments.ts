@@ -17,13 +17,13 @@ export const moments = defineCaution({
     const isWanted = sentences.some((one) => one && one.code === ESTIMATES)
       ? !fitsInSentence(points)
       : experiment.metrics.some(({ name }) => name === SPREAD_RATIO);
-    return isWanted && results.grid.nPoints <= MOST_LINES ? samplesOf(results, points) : undefined;
+    return isWanted && points.length <= MOST_LINES ? samplesOf(results, points) : undefined;
   },
-  word: (samples, { study: { results } }) =>
-    samples.map(({ name, weights, dimension, nParticles }) => {
+  word: (samples) =>
+    samples.map(({ name, weights, dimension, nParticles, runs }) => {
       const rest = dimension > weights.length ? `, and ${counted(dimension - weights.length, 'more weight')}` : '';
       const head = `mean ± standard deviation of ${counted(nParticles, 'particle')}${name && ` with ${name}`}`;
-      const text = `${head} (${seedsText(results)}): ${weights.map(estimateText).join(', ')}${rest}`;
+      const text = `${head} (${seedsText(runs.length)}): ${weights.map(estimateText).join(', ')}${rest}`;
       return descriptionNote('sampling/moments', text);
     }),
   place: () => 'notes',

@@ -38,13 +38,13 @@ export const noBetterThanConstant = defineCaution({
  * mean count like seeds, so that one lucky draw does not hide the caution.
  */
 function find(reported: Reported) {
-  const { study, question, isPartial } = reported;
+  const { study, question, tried, isPartial } = reported;
   const metrics = measuredTestMetrics(reported);
   if (metrics.length === 0) return undefined;
   const points = completePoints(reported.points);
   const asked = followedTarget(question, study.experiment).metric;
   // Methods with closed forms are compared after very few steps.
-  const comparesAccuracy = !isPartial && points.length > 1 && ['testAccuracy', 'validationAccuracy'].includes(asked);
+  const comparesAccuracy = !isPartial && tried.length > 1 && ['testAccuracy', 'validationAccuracy'].includes(asked);
   if (!hasTrained(reported) && !comparesAccuracy) return undefined;
   const criterion = question && study.results.quantities.resolve(question.figure.expr);
   const hasClasses = points.every(({ runs }) => runs[0].constant?.testAccuracy !== undefined);
@@ -54,7 +54,8 @@ function find(reported: Reported) {
   const over = isMean ? [criterion.over ?? []].flat() : [];
   const candidates = over.length > 0 ? pooled(points, over) : points;
   const [best] = metrics.includes(metric) ? ranked(candidates, (point) => relativeError(point, metric)) : [];
-  return best?.value >= HARDLY_BETTER ? { best, metric, over, hasRivals: candidates.length > 1 } : undefined;
+  const hasRivals = candidates.length > 1 || reported.points.length < tried.length;
+  return best?.value >= HARDLY_BETTER ? { best, metric, over, hasRivals } : undefined;
 }
 
 /** Joins the runs of points that differ only in the axes `over`. */

@@ -116,17 +116,18 @@ interface Rise {
 export const risenLoss = { find, word, place: () => 'beside', isSevere: () => true } satisfies Caution<readonly Rise[]>;
 
 /** It is about the training's own metric, whatever the question follows. */
-function find({ study: { experiment, results }, question, points }: Reported): readonly Rise[] | undefined {
+function find({ study: { experiment, results }, question, points, tried }: Reported): readonly Rise[] | undefined {
   if (!isOperation('train', experiment.run)) return undefined;
   const target = targetOf(experiment);
   const drawn = followedTarget(question, experiment);
   if (target.better !== 'lower') return undefined;
+  const isSweep = results.grid.nPoints > 1 && points.length === tried.length;
   const withCurves = points.filter(({ runs }) => curveOf(runs[0]));
   const risen = withCurves.flatMap((point) => {
     // A divergence has its own sentence.
     if (point.runs.some(({ metrics }) => metrics.diverged)) return [];
     // Sweeps of short runs include bad settings on purpose.
-    if (results.grid.nPoints > 1 && point.runs.every(({ course }) => course?.isUnused)) return [];
+    if (isSweep && point.runs.every(({ course }) => course?.isUnused)) return [];
     // Results of earlier versions may have only the curve of the first seed.
     const runs = point.runs.slice(1).some(curveOf) ? point.runs : point.runs.slice(0, 1);
     const rise = riseOf(runs, target.metric, results, isRandomMetric(experiment, runs[0], target.metric));

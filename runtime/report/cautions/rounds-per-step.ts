@@ -9,7 +9,6 @@ import { andList } from '../../base/text/and-list.ts';
 import type { Reported } from '../answers/selection.ts';
 import { quoted, rounded } from '../answers/words.ts';
 import { createNames } from '../looks/point-names.ts';
-import { finishedPoints } from '../results/finished-points.ts';
 import { resultExpressions } from '../table/asked-columns.ts';
 import { defineCaution } from './caution.ts';
 
@@ -30,8 +29,7 @@ export const roundsPerStep = defineCaution({
 });
 
 /** It applies if rounds are a budget or a compared value, and methods differ in their rounds per step. */
-function find({ study, ofBest = study }: Reported) {
-  const { planned, results, lines } = ofBest;
+function find({ study: { planned, results, lines }, points }: Reported) {
   const { run, columns, watches } = planned;
   if (!isOperation('train', run)) return undefined;
   const until = stopConditionOf(run);
@@ -41,7 +39,7 @@ function find({ study, ofBest = study }: Reported) {
   const methods = lines.flatMap(({ role, axes }) => (role === 'method' ? axes.map(({ name }) => name) : []));
   if (methods.length === 0) return undefined;
   const nameOf = createNames(results, methods);
-  const rates = finishedPoints(results).flatMap(({ point, runs }) => {
+  const rates = points.flatMap(({ point, runs }) => {
     const [rounds, steps] = [ROUNDS, 'steps'].map((name) =>
       runs.reduce((sum, { metrics }) => sum + Number(metrics[name]), 0),
     );

@@ -63,7 +63,6 @@ export function engineVerdict(
     sentences: [winner, difference, ...warnings],
     isWarning: warnings.some(Boolean),
     isFirst: true,
-    omits: ['risenLoss', 'failedSpread'],
   };
 }
 

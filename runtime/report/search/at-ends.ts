@@ -1,22 +1,50 @@
 /** Finds the settings whose best value is at an end of the searched range, so that the optimum may lie outside of it. */
+
+import type { Experiment } from '../../api/plan.ts';
 import type { SearchResult } from '../../api/report.ts';
-import type { AxisValue } from '../../api/run.ts';
+import { equalWithinRounding } from '../../base/numbers/rounding.ts';
 import { placeOf } from '../../search/space.ts';
+import { judgeTrial } from './judge-trial.ts';
+import { isValid, type RankedTrial } from './rank-trials.ts';
 import type { SearchedSpace } from './searched-space.ts';
 
 /** Share of a continuous range that counts as its end. */
 const END = 0.02;
 
-/** Choices have no ends, and in a list of two numbers each is one. */
+/** Choices have no ends, and in a list of two numbers each is one. A wider range cannot help a setting without an effect. */
 export function axesAtEnds(
-  best: Readonly<Record<string, AxisValue>>,
+  search: Experiment,
+  best: RankedTrial,
+  trials: readonly RankedTrial[],
   { space, groups, pointOf }: SearchedSpace,
+  isRace = false,
 ): NonNullable<SearchResult['atEnds']> {
-  return placeOf(space, pointOf(best)).flatMap((share, i) => {
+  // The first runs of all trials share a seed. In a race, a setting also matters if it changes only the time.
+  const resultOf = ({ records: [run] }: RankedTrial): readonly number[] =>
+    isRace && run.type === 'summary' ? Object.values(run.metrics).map(Number) : judgeTrial(search, run).values;
+  return placeOf(space, pointOf(best.axes)).flatMap((share, i) => {
     const axis = space.axes[i];
     if (axis.form === 'choices' || (axis.form === 'ordered' && axis.count < 3)) return [];
     const margin = axis.form === 'ordered' ? 0 : END;
     const end = share <= margin ? 'lower' : share >= 1 - margin ? 'upper' : undefined;
-    return end ? [{ axis: groups[i].axes[0].name, end } as const] : [];
+    const { name } = groups[i].axes[0];
+    return end && mayHaveEffect(name, best, trials, resultOf) ? [{ axis: name, end } as const] : [];
   });
+}
+
+/** The evidence is the trials that differ from the best one only in this setting, or else all that differ in it. */
+function mayHaveEffect(
+  name: string,
+  best: RankedTrial,
+  trials: readonly RankedTrial[],
+  resultOf: (trial: RankedTrial) => readonly number[],
+): boolean {
+  const others = trials.filter(({ axes }) => axes[name] !== best.axes[name]);
+  const twins = others.filter(({ axes }) =>
+    Object.keys(best.axes).every((key) => key === name || axes[key] === best.axes[key]),
+  );
+  const own = resultOf(best);
+  const differs = (trial: RankedTrial): boolean =>
+    !isValid(trial) || resultOf(trial).some((value, k) => !equalWithinRounding(value, own[k]));
+  return others.length === 0 || (twins.length > 0 ? twins : others).some(differs);
 }

@@ -189,7 +189,8 @@ function searchResults(
     const screening = screened[point];
     const nearest = views.representatives[point];
     // The degrees of parallelism end where the cluster does.
-    const atEnds = goals.length === 1 && front[0] && !screening ? axesAtEnds(front[0].axes, searched) : [];
+    const atEnds =
+      goals.length === 1 && front[0] && !screening ? axesAtEnds(experiment, front[0], trials, searched) : [];
     const shares =
       tellsShares &&
       !screening?.mattered &&

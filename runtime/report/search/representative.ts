@@ -7,7 +7,7 @@ import type { BoundedRecord } from '../statistics/cost-range.ts';
 import { endsEarly, type Outcome } from '../statistics/outcomes.ts';
 import { assessTarget } from '../table/not-reached.ts';
 import { resultsOfTrial } from './judge-trial.ts';
-import { isValid, type RankedTrial } from './rank-trials.ts';
+import { isValid, pointsOfAnswer, type RankedTrial } from './rank-trials.ts';
 import type { TrialRecord } from './trials.ts';
 
 export interface Representative extends RankedTrial {
@@ -40,6 +40,18 @@ export function representativeOf(experiment: Experiment, ranked: readonly Ranked
   const costs = experiment.metrics.map(({ name }) => name).filter(quantities.isCost);
   const stable = all.filter((results) => !results.outcomesAt(0).includes('diverged'));
   return { ...withLowerEnds(ranked[index], all[index], stable, costs), isStandIn: true };
+}
+
+/**
+ * The trials that the result of one search reports: its representative, or with two goals its front. A search without any
+ * result has discarded nothing, so it reports all its trials.
+ */
+export function reportedTrials(
+  ranked: readonly RankedTrial[],
+  first: Representative | undefined,
+): readonly RankedTrial[] {
+  if (!first || !(first.isStandIn ?? isValid(first))) return ranked;
+  return first.outcome.values.length > 1 && isValid(first) ? pointsOfAnswer(ranked) : [first];
 }
 
 /** Sort keys: stable trials first, then those with more arrivals, then the nearer ones. */
