@@ -91,9 +91,12 @@ export function noisyLeaders(ranking: Ranking): readonly Entry[] {
   return leadersOf(ranking).filter((entry) => isComplete(entry) && !best.has(entry));
 }
 
-/** A candidate wins nothing where it is alone. */
-export const winnerOf = ({ entries, nLeaders }: Ranking): Entry | undefined =>
-  nLeaders === 1 && entries.length > 1 ? entries[0] : undefined;
+/**
+ * The one winner that JSON, sentences and stars name. A candidate wins nothing where it is alone, nor where a rival was
+ * stopped at a lower cost and might still have arrived first.
+ */
+export const winnerOf = (ranking: Ranking): Entry | undefined =>
+  ranking.nLeaders === 1 && ranking.entries.length > 1 && !hasCheaperMiss(ranking) ? ranking.entries[0] : undefined;
 
 export const isComplete = ({ score }: Entry): boolean => !score.shortfall;
 

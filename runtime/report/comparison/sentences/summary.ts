@@ -19,7 +19,7 @@ export function verdictSummary({ candidates, criteria: [main] }: ReportCompariso
   return `${winner} ${storedLeadWords(main, levels.length > 0 ? undefined : level)}${caveatText(caveat)}`;
 }
 
-/** As `leadWords`, but a winner is not called first if a rival has missed the target at a lower cost. */
+/** As `leadWords`. Reports up to version 0.12.0 also name a winner whose rival has missed the target at a lower cost. */
 export function storedLeadWords(main: CriterionRankings, level: number | undefined): string {
   const isOpen = main.conditions.some(({ ranking }) =>
     ranking.some(({ value, shortfall }) =>
