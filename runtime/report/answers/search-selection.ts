@@ -8,7 +8,7 @@ import type { RunRecord } from '../../api/run.ts';
 import { answerNote } from '../../base/notes/note.ts';
 import { answersOfSearches, BEST_POINT, isPartial } from '../../charts/drawing/search-answer.ts';
 import { isSummary } from '../../charts/tables/summary-table.ts';
-import { scoresOfMetric, testMetricBeside } from '../comparison/companions.ts';
+import { testMetricBeside } from '../comparison/companions.ts';
 import { compareBy } from '../comparison/compare-by.ts';
 import { scoreboardOf } from '../comparison/scoreboard.ts';
 import { draftComparison } from '../comparison/sentences/describe.ts';
@@ -16,7 +16,7 @@ import { storedComparison } from '../comparison/stored.ts';
 import { createStudy, type Study } from '../comparison/study.ts';
 import { planCharts } from '../default-charts/plan-charts.ts';
 import { settingCharts } from '../default-charts/setting-charts.ts';
-import { testMetricsOf } from '../held-out/test-metrics.ts';
+import { meanTestValue, testMetricsOf, testValueText } from '../held-out/test-metrics.ts';
 import { questionOf } from '../question/question.ts';
 import { type FinishedPoint, finishedPoints } from '../results/finished-points.ts';
 import { type Views, viewsOf } from '../search/create-search-report.ts';
@@ -34,7 +34,6 @@ import { findingOf } from './finding.ts';
 import { planAnswer } from './plan-answer.ts';
 import type { Drawing, Selection, Verdict } from './selection.ts';
 import { afterTuning, tunedAnswer } from './tuned-answer.ts';
-import { rounded } from './words.ts';
 
 export function selectFromSearch(
   data: ExperimentReport,
@@ -128,15 +127,16 @@ function bestOf(report: ExperimentReport, study: Study): Verdict {
   const [{ best }] = answersOfSearches({ ...report, searches: [described] });
   const head = found ? `Best${searches.length > 1 ? ' at' : ':'}` : 'There is no best point:';
   const verdictOfSearch = answerNote(BEST_POINT, `${head} ${best}.`, { isFound: found !== undefined });
-  const tested = found && question && searches.length === 1 && testValueOf(study, question.figure.label);
+  const tested = found && question && searches.length === 1 && testSentence(study, question.figure.label);
   return { sentences: [verdictOfSearch, tested], isWarning: !found };
 }
 
 /** After a choice on the validation samples: the same metric of the best point on the test samples. */
-function testValueOf(best: Study, goal: string): Note | undefined {
+function testSentence(best: Study, goal: string): Note | undefined {
   const metric = testMetricsOf(best.experiment).find((name) => name === testMetricBeside(goal));
-  const score = metric && scoresOfMetric(best, metric)(0);
-  if (!score || score.shortfall) return undefined;
-  const text = `On the test samples, the ${metric} is ${rounded(score.value)}.`;
-  return answerNote('training/test-values', text, { [metric]: score.value, continuesAnswer: true });
+  const [point] = finishedPoints(best.results);
+  const value = metric && point && meanTestValue(point, metric);
+  if (!metric || value === undefined) return undefined;
+  const text = `On the test samples, the ${metric} is ${testValueText(value)}.`;
+  return answerNote('training/test-values', text, { [metric]: value, continuesAnswer: true });
 }

@@ -9,9 +9,9 @@ import { warningNote } from '../../base/notes/note.ts';
 import type { Reported } from '../answers/selection.ts';
 import { counted, rounded } from '../answers/words.ts';
 import { completePoints, hasTrained, measuredTestMetrics } from '../held-out/held-out.ts';
-import type { TestMetric } from '../held-out/test-metrics.ts';
+import { meanTestValue, type TestMetric, testValueText } from '../held-out/test-metrics.ts';
 import { followedTarget } from '../question/question.ts';
-import { type FinishedPoint, meanOf, ranked } from '../results/finished-points.ts';
+import { type FinishedPoint, ranked } from '../results/finished-points.ts';
 import { defineCaution } from './caution.ts';
 
 /** A model with this fraction of the constant's error is hardly better. */
@@ -21,13 +21,13 @@ export const noBetterThanConstant = defineCaution({
   find,
   word({ best, metric, over, hasRivals }) {
     const { nSamples = 0, [metric]: constant = 0 } = best.runs[0].constant ?? {};
-    const value = Number(meanOf(best, metric));
+    const value = Number(meanTestValue(best, metric));
     const ofLoss = best.runs[0].constant?.testAccuracy === undefined ? 'the mean label' : 'the class frequencies';
     const guess = metric === 'testAccuracy' ? 'the most frequent class' : ofLoss;
     const verdict = `${hasRivals ? 'Even the best point' : 'The model'} is ${best.value < 1 - 1e-9 ? 'hardly' : 'no'} better than a constant`;
     return warningNote(
       'training/constant',
-      `${verdict}: its ${metric} on ${counted(nSamples, 'sample')} is ${rounded(value)}${over.length > 0 ? ' on average' : ''}, and always predicting ${guess} gives ${rounded(constant)}.`,
+      `${verdict}: its ${metric} on ${counted(nSamples, 'sample')} is ${testValueText(value)}${over.length > 0 ? ' on average' : ''}, and always predicting ${guess} gives ${rounded(constant)}.`,
       { metric, value, constant, nSamples, ...(over.length > 0 && { over: over.join(', ') }) },
     );
   },
@@ -68,7 +68,7 @@ function pooled(points: readonly FinishedPoint[], over: readonly string[]): read
 
 /** 0 for a point without a reference, because it may be good. */
 function relativeError(point: FinishedPoint, metric: TestMetric): number | undefined {
-  const value = meanOf(point, metric);
+  const value = meanTestValue(point, metric);
   const constant = point.runs[0].constant?.[metric];
   if (value === undefined) return undefined;
   if (constant === undefined) return 0;

@@ -7,7 +7,7 @@ import { type Contest, contestsOf } from '../answers/contests.ts';
 import { quoted, rounded } from '../answers/words.ts';
 import { completePoints, hasTrained, measuredTestMetrics } from '../held-out/held-out.ts';
 import { marginAbove } from '../held-out/test-margin.ts';
-import { TEST_METRIC } from '../held-out/test-metrics.ts';
+import { meanTestValue, TEST_METRIC, testValueOf, testValueText } from '../held-out/test-metrics.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
 import { followedTarget } from '../question/question.ts';
 import { type FinishedPoint, meanOf, ranked } from '../results/finished-points.ts';
@@ -37,7 +37,7 @@ export const overfitting = defineCaution({
       const { value, rival } = facts;
       return warningNote(
         'training/test-disagrees',
-        `${head}: its testLoss is ${rounded(value)}, against ${rounded(rival.value)} with ${nameOf(rival)}. ${ADVICE}`,
+        `${head}: its testLoss is ${testValueText(value)}, against ${rounded(rival.value)} with ${nameOf(rival)}. ${ADVICE}`,
         { value, other: rival.value, point: axesText(leader), rival: axesText(rival) },
       );
     }
@@ -46,14 +46,14 @@ export const overfitting = defineCaution({
     const subject = leader.runs.length > 1 ? `the testLoss of seed ${seed}` : 'its testLoss';
     return warningNote(
       'training/test-rises',
-      `${head}: ${subject} rose from ${rounded(from)} at step ${withCommas(step)} to ${rounded(to)}, while the loss fell. ${ADVICE}`,
+      `${head}: ${subject} rose from ${rounded(from)} at step ${withCommas(step)} to ${Number.isFinite(to) ? rounded(to) : 'a value that is not finite'}, while the loss fell. ${ADVICE}`,
       { from, to, step, seed, point: axesText(leader) },
     );
   },
 });
 
 const lossOf = (point: FinishedPoint): number => Number(meanOf(point, 'loss'));
-const testLossOf = (point: FinishedPoint): number | undefined => meanOf(point, 'testLoss');
+const testLossOf = (point: FinishedPoint): number | undefined => meanTestValue(point, 'testLoss');
 
 /** Other data or another loss function give another constant, and test losses that cannot be compared. */
 const constantOf = ({ runs: [{ constant }] }: FinishedPoint): number | undefined =>
@@ -85,8 +85,10 @@ function riseOf(run: SummaryRecord): Rise | undefined {
   const values = testLoss.map((value) => value ?? Number.POSITIVE_INFINITY);
   const lowest = values.reduce((best, value, k) => (value < values[best] ? k : best), 0);
   const from = values[lowest];
-  const to = Number(run.metrics.testLoss);
-  const isHigh = [to, ...values.slice(-LAST_SAMPLES)].every((value) => value - from > marginAbove(from, run));
+  const to = testValueOf(run, 'testLoss') ?? Number.NaN;
+  // An overflow is no noise, so the samples before it need not be high.
+  const last = Number.isFinite(to) ? values.slice(-LAST_SAMPLES) : [];
+  const isHigh = [to, ...last].every((value) => value - from > marginAbove(from, run));
   const hasFallen = Number(run.metrics.loss) < Number(loss[lowest]);
   return isHigh && hasFallen ? { from, step: curve.steps[lowest], to, repeat: run.repeat } : undefined;
 }

@@ -4,19 +4,21 @@ import { answerNote } from '../../base/notes/note.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
 import { counted, rounded } from '../answers/words.ts';
 import { completePoints, measuredTestMetrics } from '../held-out/held-out.ts';
+import { meanTestValue, testValueText } from '../held-out/test-metrics.ts';
 import { followedTarget } from '../question/question.ts';
-import { meanOf } from '../results/finished-points.ts';
 import { defineCaution } from './caution.ts';
 
 export const testValues = defineCaution({
   find(reported) {
     const { study, question, points } = reported;
     const [point] = study.results.grid.nPoints === 1 ? completePoints(points) : [];
-    const known = measuredTestMetrics(reported).filter((name) => point && meanOf(point, name) !== undefined);
+    const known = measuredTestMetrics(reported).filter((name) => point && meanTestValue(point, name) !== undefined);
     if (known.length === 0) return undefined;
     // The verdict already has the value of the metric that it follows.
     const told = followedTarget(question, study.experiment).metric;
-    const values = known.filter((name) => name !== told).map((name) => [name, Number(meanOf(point, name))] as const);
+    const values = known
+      .filter((name) => name !== told)
+      .map((name) => [name, Number(meanTestValue(point, name))] as const);
     const constants = known.flatMap((name) => {
       const scores = point.runs.flatMap(({ constant }) => constant?.[name] ?? []);
       return scores.length === point.runs.length ? [[name, sampleMean(scores)] as const] : [];
@@ -26,7 +28,7 @@ export const testValues = defineCaution({
   },
   word({ values, constants, nSamples }) {
     const isParallel = String(values.map(([name]) => name)) === String(constants.map(([name]) => name));
-    const ofModel = values.map(([name, value], i) => `the ${name} ${i === 0 ? 'is ' : ''}${rounded(value)}`);
+    const ofModel = values.map(([name, value], i) => `the ${name} ${i === 0 ? 'is ' : ''}${testValueText(value)}`);
     const ofConstant = constants.map(([name, value]) => `${isParallel ? '' : `a ${name} of `}${rounded(value)}`);
     const reference =
       ofConstant.length > 0

@@ -2,7 +2,7 @@
 import type { Reported } from '../answers/selection.ts';
 import { hasTestCases } from '../question/test-cases.ts';
 import { type FinishedPoint, meanOf } from '../results/finished-points.ts';
-import { type TestMetric, testMetricsOf } from './test-metrics.ts';
+import { type TestMetric, testMetricsOf, testValueOf } from './test-metrics.ts';
 
 /** Shorter runs are not expected to learn. */
 const MIN_STEPS = 20;
@@ -10,7 +10,7 @@ const MIN_STEPS = 20;
 /** The test metrics for which some run has a result. Test cases are no models to be judged. */
 export function measuredTestMetrics({ study, tried }: Reported): readonly TestMetric[] {
   const isMeasured = (name: TestMetric): boolean =>
-    tried.some(({ runs }) => runs.some((run) => typeof run.metrics[name] === 'number'));
+    tried.some(({ runs }) => runs.some((run) => testValueOf(run, name) !== undefined));
   return hasTestCases(study) ? [] : testMetricsOf(study.experiment).filter(isMeasured);
 }
 

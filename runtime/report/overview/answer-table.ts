@@ -8,8 +8,8 @@
  * - While the experiment runs, the rows have the order of the file, and no marks.
  */
 
-import type { Criterion, Quantity } from '../../api/comparison.ts';
-import type { Bound, ExperimentReport, HeatmapModel, PointValues, TableSummary } from '../../api/report.ts';
+import type { Criterion } from '../../api/comparison.ts';
+import type { ExperimentReport, HeatmapModel, PointValues, TableCompanion, TableSummary } from '../../api/report.ts';
 import { compareWithinRounding } from '../../base/numbers/rounding.ts';
 import { directionOfBest } from '../../charts/drawing/metric-direction.ts';
 import { valueHeadings } from '../../charts/drawing/short-labels.ts';
@@ -110,9 +110,7 @@ export function answerTable(
   const companions = board.summary.companions?.slice(0, Math.max(0, Math.min(nFitting, hasShortNames ? 2 : 1))) ?? [];
   const cells = [
     ...entries.map((column) => criterionCells(column, board, markOf, isWhole || columns.length <= FEW_COLUMNS)),
-    ...companions.flatMap(({ quantity, cells: means, bounds }) =>
-      entries.map((column) => companionCells(column, quantity, means, bounds)),
-    ),
+    ...companions.flatMap((companion) => entries.map((column) => companionCells(column, companion))),
   ];
   const part =
     (rows.length < all.length && `${rows.length} of ${all.length} rows`) ||
@@ -224,13 +222,11 @@ function criterionCells(
 
 function companionCells(
   column: readonly Entry[],
-  quantity: Quantity,
-  means: HeatmapModel['cells'],
-  bounds: readonly (readonly (Bound | null)[])[] | undefined,
+  { quantity, cells: means, bounds, notFinite }: TableCompanion,
 ): readonly AnswerCell[] {
   const estimates = column.map(({ row: r, column: c }) => ({ mean: means[r][c], bound: bounds?.[r][c] }));
   return numberTexts(estimates, quantity).map((number, i) => ({
-    ...(number ?? { text: '', unit: '' }),
+    ...(number ?? { text: notFinite?.[column[i].row][column[i].column] ? 'not finite' : '', unit: '' }),
     point: column[i].point,
   }));
 }
