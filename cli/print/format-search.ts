@@ -2,7 +2,7 @@
 
 import { plainText } from '../../driver/plain-text.ts';
 import type { Answer, ExperimentReport } from '../../runtime/api/report.ts';
-import { answersOfSearches } from '../../runtime/charts/drawing/search-answer.ts';
+import { answersOfSearches, statesBestPoint } from '../../runtime/charts/drawing/search-answer.ts';
 import { isSummary } from '../../runtime/charts/tables/summary-table.ts';
 import { formatTable, type TableOptions } from './format-table.ts';
 
@@ -17,7 +17,7 @@ export function formatSearches(report: ExperimentReport, options: TableOptions, 
     .map(({ best, mattered, tried, columns, rows }) => {
       const table = rows.length > 1 ? formatTable({ ...report, axes: columns, metrics: [], rows }, options) : '';
       const shares = mattered === undefined ? '' : `importance of the settings: ${mattered}\n`;
-      const isSaid = answers.length === 1 && said?.text.includes(best);
+      const isSaid = answers.length === 1 && statesBestPoint(said);
       const head = isSaid ? '' : `best: ${plainText(best.replaceAll('`', ''))}\n`;
       return `${head}${table}${shares}${tried}\n`;
     })

@@ -64,9 +64,11 @@ function nonFiniteLossOf(
   return { message, hint: fault.message, part: 'problem', fault };
 }
 
-function lackOfProgress({ metrics, notes, kept }: Finished, experiment: Experiment): string | undefined {
+function lackOfProgress(result: Finished, experiment: Experiment): string | undefined {
+  const { metrics, kept } = result;
   const steps = withCommas(metrics.steps ?? 0);
-  if (notes?.includes(NO_MESSAGES)) return `the workers never communicate in ${steps} steps`;
+  if (notesOf(result).some(({ code }) => code === NO_MESSAGES.code))
+    return `the workers never communicate in ${steps} steps`;
   // Games and samplers have no loss that must fall.
   const target = targetOf(experiment);
   if (target.metric !== 'loss' || target.better !== 'lower' || (metrics.steps ?? 0) < MIN_STEPS) return undefined;
