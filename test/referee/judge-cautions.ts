@@ -32,15 +32,15 @@ export const CAUTION_RULES: Readonly<Record<string, DataRule>> = {
       });
     return [Number(point.runs[0].constant?.nSamples), ...metrics.map((name) => meanAt(point, name)), ...constants];
   },
-  'training/constant'({ data = {} }, { trials, expect }) {
+  'training/constant'({ data = {} }, { reported, expect }) {
     const metric = data.metric === 'testLoss' ? 'testLoss' : 'testAccuracy';
     const errorOf = (value: number): number => (metric === 'testLoss' ? value : 1 - value);
     const over = String(data.over).split(', ');
     const averagedWith = ({ runs: [{ axes }] }: Point): readonly Point[] =>
-      trials.filter(({ runs }) =>
+      reported.filter(({ runs }) =>
         Object.keys(axes).every((name) => over.includes(name) || runs[0].axes[name] === axes[name]),
       );
-    const [best] = trials
+    const [best] = reported
       .map((point) => {
         const { nSamples = NaN, [metric]: constant = NaN } = point.runs[0].constant ?? {};
         const value = mean((data.over ? averagedWith(point) : [point]).map((one) => meanAt(one, metric)));

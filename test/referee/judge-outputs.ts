@@ -41,7 +41,6 @@ export function judgeTable(
   const hasRivals = candidates.length === 0 || head[0].split(', ').some((axis) => candidates.includes(axis));
   expect(hasRivals, 'table/transposed', head[0]);
   for (const { ranking, nLeaders, winner } of main.conditions) {
-    const hasMiss = ranking.some(({ shortfall }) => shortfall === 'missed');
     for (const [place, { name, point = {}, value, shortfall }] of ranking.entries()) {
       const text = cells.find((cell) => namesPoint(cell.name, point))?.text ?? '';
       expect(
@@ -51,7 +50,7 @@ export function judgeTable(
       );
       const isBold = text.includes('textbf');
       const mayBeBold = candidates.length > 0 && place < nLeaders && !shortfall;
-      expect(isBold ? mayBeBold : name !== winner || hasMiss, 'table/bold', `${name}: ${text}`);
+      expect(isBold ? mayBeBold : name !== winner, 'table/bold', `${name}: ${text}`);
     }
   }
 }

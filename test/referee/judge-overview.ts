@@ -98,7 +98,7 @@ function judgeMark(
   const isBehindBeaten = ahead.some(
     (rival) => !areNear(rival.score, own.score) && beaten.some(({ point }) => isAt(rival, point)),
   );
-  const isWinner = place === 0 && condition.winner && !beaten.some(({ shortfall }) => shortfall === 'missed');
+  const isWinner = place === 0 && condition.winner;
   const isRight =
     mark === 'best'
       ? isLeader && !isBehindBeaten

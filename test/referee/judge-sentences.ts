@@ -15,6 +15,7 @@ import {
   intervalOf,
   isAt,
   measure,
+  type Point,
 } from './evidence.ts';
 import { CAUTION_RULES } from './judge-cautions.ts';
 import { judgeStatement } from './judge-statements.ts';
@@ -31,14 +32,22 @@ const DATA_RULES: Readonly<Partial<Record<string, DataRule>>> = {
     expect(data.nReached === nReached && data.nRuns === runs.length, 'false/outcome', `${nReached} of ${runs.length}`);
     return [nReached, runs.length, target];
   },
-  'training/diverged'({ data = {} }, { trials, expect }) {
-    const runs = trials.flatMap((point) => point.runs);
-    const steps = runs.filter(({ metrics }) => metrics.diverged).map((run) => finalValue(run, 'steps'));
-    expect(data.nDiverged === steps.length && data.nRuns === runs.length, 'false/outcome', `diverged at ${steps}`);
-    return [steps.length, runs.length, Math.min(...steps), Math.max(...steps)];
-  },
+  'training/diverged': (note, evidence) => judgeDivergence(note, evidence.reported, evidence),
+  'search/diverged': (note, evidence) =>
+    judgeDivergence(
+      note,
+      evidence.trials.filter((point) => !evidence.reported.includes(point)),
+      evidence,
+    ),
   'search/best': (note, evidence) => (note.statements ? [] : judgeBestTrial(evidence)),
 };
+
+function judgeDivergence({ data = {} }: Note, points: readonly Point[], { expect }: Evidence): readonly number[] {
+  const runs = points.flatMap((point) => point.runs);
+  const steps = runs.filter(({ metrics }) => metrics.diverged).map((run) => finalValue(run, 'steps'));
+  expect(data.nDiverged === steps.length && data.nRuns === runs.length, 'false/outcome', `diverged at ${steps}`);
+  return [steps.length, runs.length, Math.min(...steps), Math.max(...steps)];
+}
 
 function judgeBestTrial({ report, points, trials, target, expect }: Evidence): readonly number[] {
   const [{ goals, best, nWithinResolution = NaN }] = report.searches!;

@@ -6,6 +6,7 @@ import { type Evidence, isAt, type Point, pointsOf } from './evidence.ts';
 import { judgeCharts, judgeComparison, judgeTable, verdictOf } from './judge-outputs.ts';
 import { judgeOverview } from './judge-overview.ts';
 import { judgeSentence } from './judge-sentences.ts';
+import { judgeWinners } from './judge-winners.ts';
 import type { Study } from './studies.ts';
 
 export interface Submission {
@@ -33,6 +34,7 @@ export function judge({ study, report, latex, overview, records, reversed }: Sub
     report,
     trials,
     points: report.searches ? bestTrials(report, trials, records) : trials,
+    reported: reportedPoints(report, trials, records),
     target: target ? Number(target) : undefined,
     hasInterval: interval !== undefined,
     expect(holds, kind, detail) {
@@ -49,6 +51,7 @@ export function judge({ study, report, latex, overview, records, reversed }: Sub
     judgeTable(latex, comparison, evidence);
     judgeCharts(comparison, evidence);
     judgeOverview(overview, comparison, evidence);
+    judgeWinners(overview, comparison, evidence);
   }
   if (reversed) {
     const [ours, theirs] = [report, reversed].map(verdictOf);
@@ -56,6 +59,29 @@ export function judge({ study, report, latex, overview, records, reversed }: Sub
   }
   const nAnswers = sentences.filter(({ role }) => role === 'answer').length;
   return { findings, nAnswers, unchecked: unchecked.map(({ text }) => text) };
+}
+
+/** A candidate without any result has discarded none of its settings. */
+function reportedPoints(
+  report: ExperimentReport,
+  trials: readonly Point[],
+  records: readonly RunRecord[],
+): readonly Point[] {
+  const fresh = pointsOf(records.filter((record) => 'isFresh' in record)).filter(({ runs }) => runs.length > 1);
+  if (report.searches)
+    return report.searches.flatMap(({ at, best, nearest }) => {
+      const chosen = best[0] ?? nearest;
+      const own = [...fresh, ...trials].filter((point) => isAt(point, { ...at, ...chosen?.axes }));
+      return chosen ? own.slice(0, 1) : own;
+    });
+  const { conditions = [] } = report.comparison?.criteria[0] ?? {};
+  if (!conditions.some(({ ranking }) => ranking.some(({ tuned }) => tuned))) return trials;
+  return conditions.flatMap(({ at, ranking }) =>
+    ranking.flatMap(({ axes, point, shortfall }) => {
+      const own = trials.filter((one) => isAt(one, { ...at, ...axes }));
+      return shortfall === 'diverged' ? own : own.filter((one) => isAt(one, point)).slice(0, 1);
+    }),
+  );
 }
 
 /** A search without a result is represented by all its trials. */

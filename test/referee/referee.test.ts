@@ -36,6 +36,40 @@ function timedGrid(index: number): Study {
   };
 }
 
+/** A step of `localSgd` is cheap, so it can use up its steps before the others arrive, and then nobody has won. */
+const openRace = (limit: number, ...rivals: readonly string[]): Study => ({
+  lines: [
+    `train quadratic([1]) with method across workers(2, computeTime: 100 ms, gradient: 100 MB) on switched(2, bandwidth: 1 Gbps) using ring until loss <= 0.001 within ${limit} steps`,
+    `vary method = [${['sgd(0.5)', 'localSgd(0.1, period: 30)', ...rivals].join(', ')}]`,
+  ],
+});
+
+describe('the referee, given a rival that was stopped at a lower cost', () => {
+  for (const rivals of [[], ['momentum(0.2, 0.1)']]) {
+    it(`finds no winner among ${2 + rivals.length} methods, and objects to one in the JSON`, async () => {
+      const right = await submit(openRace(20, ...rivals));
+      const comparison = right.report.comparison!;
+      const [main] = comparison.criteria;
+      assert.equal(main.conditions[0].winner, undefined);
+      assert.deepEqual(judge(right).findings, []);
+
+      const criteria = [{ ...main, conditions: [{ ...main.conditions[0], winner: 'sgd' }] }];
+      const { findings } = judge({ ...right, report: { ...right.report, comparison: { ...comparison, criteria } } });
+      for (const kind of ['winner/stars', 'winner/headline'])
+        assert.ok(
+          findings.some((text) => text.startsWith(kind)),
+          kind,
+        );
+    });
+  }
+
+  it('finds that this rival wins with a longer limit', async () => {
+    const right = await submit(openRace(40));
+    assert.equal(right.report.comparison?.criteria[0].conditions[0].winner, 'localSgd');
+    assert.deepEqual(judge(right).findings, []);
+  });
+});
+
 describe('the referee', () => {
   const reviews: Review[] = [];
   const reviewOf = async (index: number): Promise<Review> => (reviews[index] ??= await review(studyOf(index)));

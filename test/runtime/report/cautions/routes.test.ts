@@ -1,0 +1,273 @@
+/** The same runs get the same cautions as a sweep, a tuned grid and a search. Each caution needs a witness here. */
+import assert from 'node:assert/strict';
+import { createAnalyzer } from '../../../../language/analyze.ts';
+import type { ExperimentReport } from '../../../../runtime/api/report.ts';
+import { readReport } from '../../../../runtime/base/records/report-schema.ts';
+import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
+import { searchInThread } from '../../../../runtime/operations/search/search-in-thread.ts';
+import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import { CAUTIONS, findCautions } from '../../../../runtime/report/cautions/cautions.ts';
+import { createReport, selectPoints } from '../../../../runtime/report/create-report.ts';
+import { overviewOf } from '../../../../runtime/report/overview/overview.ts';
+import { pick, seededStream } from '../../../seeded.ts';
+import { cases, itLong } from '../../../size.ts';
+
+/** `lr` is the setting that a grid or a search chooses for each value of `method`. */
+interface Study {
+  readonly declarations?: string;
+  readonly run: string;
+  readonly methods: readonly string[];
+  readonly rates: readonly number[];
+  readonly goal?: string;
+  /** A sweep of methods selects no setting, so for a caution on the selection it has all rates of one method. */
+  readonly sweepsRates?: boolean;
+}
+
+const rows = (count: number, row: (i: number) => string): string =>
+  Array.from({ length: count }, (_, i) => row(i)).join('\n');
+const noise = (i: number, j: number): string => Math.sin(1 + 12.9898 * i * (j + 1) + 78.233 * j).toFixed(3);
+const features = (i: number): string => Array.from({ length: 12 }, (_, j) => noise(i, j)).join();
+const HEAD = Array.from({ length: 12 }, (_, j) => `x${j}`).join();
+
+const TABLES: Readonly<Record<string, string>> = {
+  'noise.csv': `${HEAD},y\n${rows(20, (i) => `${features(i)},${Number(Number(noise(i, 40)) > 0)}`)}`,
+  'prices.csv': `size,price\n${rows(20, (i) => `${i},${1e5 * (i + 1.5) ** 2 + 0.5}`)}`,
+};
+const analyzer = createAnalyzer(builtinCatalog, async (uri) => TABLES[uri.slice(uri.lastIndexOf('/') + 1)]);
+const analyze = (text: string) => analyzer(text, 'file:///a.syncline');
+
+const LOGISTIC = `problem logistic(data: dataset) {
+  state w = zeros(featureCount(data))
+  let margin = (2 * labels(data, batch: 0) - 1) * (features(data, batch: 0) @ w)
+  loss = mean(log(1 + exp(-margin)))
+}`;
+const NOISE = 'fromCsv("./noise.csv", label: "y")';
+const CLUSTER = 'across workers(2, computeTime: 1 ms, gradient: 10 MB) on switched(2, bandwidth: 1 Gbps) using ring';
+const QUADRATIC = { run: 'train quadratic([1, 10]) with method for 20 steps', methods: ['sgd(lr)', 'adam(lr)'] };
+const TIMED = { ...QUADRATIC, run: `train quadratic([1, 10]) with method ${CLUSTER} for 4 steps`, rates: [0.01, 0.1] };
+const SAMPLERS = {
+  declarations: 'problem bowl {\nstate p = [0, 0]\nloss = dot(p, p) / 2\n}',
+  run: 'train posterior(bowl, spread: 0.1) with method for 5 steps',
+  methods: ['svgd(lr, 30)', 'svgd(2 * lr, 32)'],
+  rates: [1e-6, 2e-6],
+  goal: 'minimize abs(spreadRatio - 1)',
+};
+
+const WITNESSES: Readonly<Record<string, Study>> = {
+  nonFiniteLoss: {
+    ...QUADRATIC,
+    declarations: 'problem root {\nstate w = [1]\nloss = w[0] + 0 * stopGradient(log(w[0]))\n}',
+    run: 'train root with method for 2 steps',
+    methods: ['sgd(10 * lr)', 'adam(lr)'],
+    rates: [0.1, 0.2],
+  },
+  divergence: { ...QUADRATIC, rates: [5, 10] },
+  risenLoss: { ...QUADRATIC, rates: [0.21, 0.22] },
+  failedSpread: SAMPLERS,
+  avoidedCable: {
+    run: 'allreduce lr * 1 MB on weakLink(torus(4, 4, bandwidth: 25 GB/s), 0, 1, speed: method) using ring',
+    methods: ['10%', '50%'],
+    rates: [1, 2],
+    goal: 'minimize time',
+  },
+  collisions: {
+    run: 'allreduce lr * 1 MB on leafSpine(leaves: 2, ranks: 4, spines: 4, bandwidth: 400 Gbps) using method\nroutes ecmp\nrepeat 3',
+    methods: ['ring', 'halvingDoubling'],
+    rates: [1, 2],
+    goal: 'minimize time',
+  },
+  otherJobs: {
+    run: `allreduce lr * 1 MB on placed(line(4, bandwidth: 1 GB/s), [0, 2]) using ring
+      beside allreduce method on placed(line(4, bandwidth: 1 GB/s), [1, 3]) using ring`,
+    methods: ['100 kB', '9 MB'],
+    rates: [1, 2],
+    goal: 'minimize time',
+  },
+  timeShares: TIMED,
+  busiestLink: TIMED,
+  identicalPoints: { ...QUADRATIC, methods: ['sgd(lr)', 'momentum(lr, 0)'], rates: [0.01, 0.1] },
+  testValues: {
+    run: 'train softmaxRegression(iris, batch: 0) with method for 2 steps',
+    methods: ['sgd(lr)'],
+    rates: [0.1],
+  },
+  overfitting: {
+    declarations: LOGISTIC,
+    run: `train logistic(${NOISE}) with method for 60 steps`,
+    methods: ['sgd(lr / 1000)', 'adam(lr)'],
+    rates: [1, 2],
+  },
+  noBetterThanConstant: {
+    run: 'train softmaxRegression(iris, batch: 0) with method for 20 steps',
+    methods: ['sgd(lr)', 'adam(lr)'],
+    rates: [1e-7, 1e-6],
+    goal: 'minimize testLoss',
+  },
+  finalWeights: {
+    declarations: 'problem product {\nstate u = [1]\nstate v = [1] maximizes\nloss = dot(u, v)\n}',
+    run: 'train product with method for 3 steps',
+    methods: ['descentAscent(lr)', 'ogda(lr)'],
+    rates: [0.1, 0.2],
+    goal: 'minimize gradientNorm',
+  },
+  freeWork: {
+    run: `train quadratic([1]) with sgd(lr) across workers(2, gradient: 4 MB, compressor: powerSgd, errorFeedback: true, compressionTime: method)
+      on ring(2, bandwidth: 1 GB/s) using ring until loss <= 0.01 within 40 steps`,
+    methods: ['0 s', '1 ms'],
+    rates: [0.2, 0.5],
+    goal: 'minimize wallClock',
+  },
+  testSelection: {
+    run: 'train softmaxRegression(iris, batch: 0) with method for 2 steps',
+    methods: ['sgd(lr)', 'adam(lr)'],
+    rates: [0.01, 0.1],
+    goal: 'minimize testLoss',
+    sweepsRates: true,
+  },
+  largeLabels: {
+    run: 'train twoLayerNetwork(fromCsv("./prices.csv", label: "price")) with method for 20 steps',
+    methods: ['sgd(lr)', 'momentum(lr)'],
+    rates: [0.1, 1],
+  },
+  roundsPerStep: {
+    run: `train quadratic([1, 10]) with method ${CLUSTER} for 8 steps\nlet rounds = communicationRounds`,
+    methods: ['sgd(lr)', 'localSgd(lr, period: 4)'],
+    rates: [0.01, 0.1],
+  },
+  moments: SAMPLERS,
+};
+
+interface Answered {
+  readonly report: ExperimentReport;
+  /** The names of the entries of `CAUTIONS` whose sentences the report has. */
+  readonly cautions: readonly string[];
+}
+
+async function answerTo(declarations: string, ...lines: readonly string[]): Promise<Answered> {
+  const { planned, issues } = await analyze(`${declarations}\nexperiment e {\n${lines.join('\n')}\n}`);
+  assert.ok(planned, issues.map(({ message }) => message).join('\n'));
+  const [experiment] = planned.plan.experiments;
+  const records = [...(experiment.search ? searchInThread : runExperiment)(experiment, builtinCatalog)];
+  const report = createReport(experiment, records);
+  const codes = [...(report.answer?.sentences ?? []), ...(report.structuredNotes ?? [])].map(({ code }) => code);
+  const { reported, judge } = selectPoints(experiment, records, []);
+  const given = findCautions(reported, judge())
+    .filter(({ caution, facts }) => [caution.word(facts, reported)].flat().some(({ code }) => codes.includes(code)))
+    .map(({ caution }) => caution);
+  return { report, cautions: Object.keys(CAUTIONS).filter((name) => given.includes(CAUTIONS[name])) };
+}
+
+/** The sweep has only the rates that the search has chosen. Only a training of several optimizers can be a tuned grid. */
+async function assertSameCautions(study: Study): Promise<readonly string[]> {
+  const { declarations = '', run, methods, rates, goal = 'minimize loss', sweepsRates } = study;
+  const varied = `vary method = [${methods}]`;
+  const search = await answerTo(declarations, run, varied, `search lr = [${rates}]`, goal);
+  const chosen = search.report.searches!.map(({ best }) => String(best.at(0)?.axes.lr ?? rates[0]));
+  const sweep = sweepsRates
+    ? [run.replace('method', methods[0]), `vary lr = [${rates}]`]
+    : [
+        run.replace(/\blr\b/, chosen[0]),
+        `vary method = [${methods.map((one, i) => one.replace(/\blr\b/, chosen[i]))}]`,
+      ];
+  const routes: Record<string, Answered> = { sweep: await answerTo(declarations, ...sweep, goal) };
+  if (methods.every((method) => /\blr\b/.test(method))) {
+    routes.grid = await answerTo(declarations, run, varied, `vary lr = [${rates}]`, goal);
+    const { ranking } = routes.grid.report.comparison!.criteria[0].conditions[0];
+    assert.ok(methods.length === 1 || ranking.every(({ tuned, shortfall }) => tuned ?? shortfall));
+  }
+  // Whether a setting was selected is no property of the reported points.
+  const compared = ({ cautions }: Answered) => cautions.filter((name) => sweepsRates || name !== 'testSelection');
+  for (const [route, answered] of Object.entries(routes)) {
+    const context = [route, run, methods, rates, answered.report.answer?.text, search.report.answer?.text];
+    assert.deepEqual(compared(answered), compared(search), context.join('\n'));
+  }
+  return search.cautions;
+}
+
+describe('a sweep, a tuned grid and a search', () => {
+  it('have a witness for each caution', () => {
+    assert.deepEqual(Object.keys(WITNESSES).sort(), Object.keys(CAUTIONS).sort());
+  });
+
+  for (const [name, witness] of Object.entries(WITNESSES)) {
+    itLong(`all give the caution ${name}`, async () => {
+      assert.ok((await assertSameCautions(witness)).includes(name));
+    });
+  }
+
+  itLong('give the same cautions if rates converge, rise or diverge at random', async () => {
+    for (let index = 0; index < cases(64); index++) {
+      const random = seededStream(`routes ${index}`);
+      const curvature = 2 + random.integer(20);
+      // Gradient descent is stable below a rate of 2 / curvature.
+      const factors = new Set([0, 1, 2].map(() => pick(random, [0.1, 0.5, 0.9, 1.05, 1.1, 1.3, 30, 100])));
+      await assertSameCautions({
+        run: `train quadratic([1, ${curvature}]) with method ${pick(random, ['', CLUSTER])} for 20 steps`,
+        methods: ['sgd(lr)', pick(random, ['adam(lr)', 'momentum(lr, 0.5)'])],
+        rates: [...factors, 200].map((factor) => Number(((2 * factor) / curvature).toPrecision(3))),
+      });
+    }
+  });
+});
+
+describe('a search of one method', () => {
+  const RUN = 'train quadratic([1, 10]) with sgd(lr) for 20 steps';
+
+  it('warns that the loss of its best point rose', async () => {
+    // The loss is 0.5 * 0.79 ^ 40 + 5 * 1.1 ^ 40.
+    const { report } = await answerTo('', RUN, 'search lr = [0.21, 0.22]', 'minimize loss');
+    assert.match(
+      String(report.answer?.text),
+      /^Best: .* With `lr = 0.21`, the loss rose from 5.5 at step 0 to 226 at step 20\.$/,
+    );
+    assert.ok(report.answer?.isWarning);
+  });
+
+  it('says nothing about discarded trials that rose or diverged', async () => {
+    const { report, cautions } = await answerTo('', RUN, 'search lr = [0.01, 0.1, 0.21, 50]', 'minimize loss');
+    assert.deepEqual([cautions, report.answer?.isWarning], [[], undefined]);
+  });
+
+  it('advises a wider range only for a setting with an effect', async () => {
+    const run = 'allreduce size on switched(8, bandwidth: 50 GB/s) using ring(channels: c)';
+    const lines = [run, 'search c = [1, 2, 4]', 'search size = [1 MB, 2 MB, 4 MB]', 'minimize time'];
+    const { report, cautions } = await answerTo('', ...lines);
+    assert.deepEqual(report.searches?.[0].atEnds, [{ axis: 'size', end: 'lower' }]);
+    assert.deepEqual(cautions, ['identicalPoints']);
+  });
+});
+
+describe('a test loss that overflows', () => {
+  const LINES = [`train logistic(${NOISE}) with method for 40 steps`, 'vary method = [sgd(0.01), adam(300)]'];
+
+  itLong('gets the caution, and keeps its column in the table', async () => {
+    const { report } = await answerTo(LOGISTIC, ...LINES);
+    assert.match(String(report.answer?.text), /With `adam`, the model overfits: its testLoss is not finite, against/);
+    assert.equal(report.rows[1].testLoss, null);
+    const stored = readReport(JSON.parse(JSON.stringify(report)))!;
+    const { quantities, rows } = overviewOf(stored).table!;
+    assert.deepEqual([quantities, rows[0].cells[1].text], [['loss', 'testLoss'], 'not finite']);
+  });
+
+  itLong('is stated in the record, and an older record is read as before', async () => {
+    const { planned } = await analyze(`${LOGISTIC}\nexperiment e {\n${LINES.join('\n')}\n}`);
+    const [experiment] = planned!.plan.experiments;
+    const records = [...runExperiment(experiment, builtinCatalog)];
+    const runs = records.filter((record) => record.type === 'summary');
+    assert.deepEqual(
+      runs.map(({ testLossState }) => testLossState),
+      [undefined, 'not-finite'],
+    );
+    const older = records.map((record) => ({ ...record, testLossState: undefined }));
+    assert.doesNotMatch(String(createReport(experiment, older).answer?.text), /overfits/);
+  });
+
+  itLong('is also recognized as NaN, unlike a loss that does not fit the test samples', async () => {
+    const asNaN = LOGISTIC.replace('loss = mean', 'loss = 0 * stopGradient(mean(exp(-margin))) + mean');
+    const unfit = LOGISTIC.replace('loss = mean', 'loss = 0 * dot(margin, ones(16)) + mean');
+    const [overflowed, absent] = await Promise.all([asNaN, unfit].map((problem) => answerTo(problem, ...LINES)));
+    assert.ok(overflowed.cautions.includes('overfitting'));
+    assert.ok(!absent.cautions.includes('overfitting'));
+    assert.match(String(absent.report.notes), /cannot be evaluated on the test samples/);
+  });
+});
