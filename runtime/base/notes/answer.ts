@@ -29,7 +29,3 @@ export function composeAnswer(given: Sentences, { isWarning, isPartial }: Answer
 
 export const sentencesOf = (answer: Answer | undefined): readonly Note[] =>
   answer ? (answer.sentences ?? readPlainAnswer(answer.text)) : [];
-
-/** Appends sentences to an answer. */
-export const withSentences = (answer: Answer | undefined, sentences: Sentences): Answer | undefined =>
-  composeAnswer([...sentencesOf(answer), ...sentences], answer);

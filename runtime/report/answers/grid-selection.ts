@@ -2,7 +2,7 @@
 
 import { isOperation, type Operation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
-import type { ChartModel, ExperimentReport } from '../../api/report.ts';
+import type { ChartModel, ClaimResult, ExperimentReport } from '../../api/report.ts';
 import { answerNote } from '../../base/notes/note.ts';
 import { divergence } from '../cautions/divergence.ts';
 import { goalsOfGrid } from '../cautions/test-selection.ts';
@@ -31,7 +31,6 @@ import { COLLECTIVE, STEP, type Timed, timeAnswer } from './collective-answer.ts
 import { type Finding, findingOf } from './finding.ts';
 import { planAnswer } from './plan-answer.ts';
 import type { Drawing, Reported, Selection, Verdict } from './selection.ts';
-import { testAnswer } from './test-answer.ts';
 import { trainingAnswer } from './training-answer.ts';
 import { tunedAnswer } from './tuned-answer.ts';
 import { counted } from './words.ts';
@@ -149,4 +148,15 @@ function allFailed({ failures, progress }: ExperimentReport): Verdict {
   const head = failures.length === 1 ? 'The run failed' : `All ${counted(failures.length, 'run')} failed, the first`;
   const failed = answerNote('sweep/failed', `${head}: ${failures[0].message}.`, { count: failures.length });
   return { sentences: [failed], isWarning: true };
+}
+
+/** Test cases, as **Add a Test** writes them, do not compete. `undefined` for other experiments. */
+function testAnswer(study: Study, claims: readonly ClaimResult[]): Verdict | undefined {
+  if (!hasTestCases(study)) return undefined;
+  const nCases = study.results.grid.nPoints;
+  const nHeld = claims.filter(({ passed }) => passed).length;
+  const verb = claims.length === 1 ? 'holds' : 'hold';
+  const text = `${nHeld} of ${counted(claims.length, 'claim')} ${verb} in ${counted(nCases, 'test case')}.`;
+  const verdict = answerNote('claims/test-cases', text, { nHeld, nClaims: claims.length, nCases });
+  return { sentences: [verdict], isFirst: true };
 }

@@ -1,15 +1,17 @@
 /** The answer of a training: which runs reached their target and who was first, or how they ended. */
 
+import type { Note } from '../../api/note.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { Direction } from '../../api/run.ts';
 import type { Statement } from '../../api/statement.ts';
+import { answerNote } from '../../base/notes/note.ts';
 import { extent } from '../../base/numbers/extent.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
+import { andList } from '../../base/text/and-list.ts';
 import { risenLoss } from '../cautions/risen-loss.ts';
 import { hasChartOverSteps } from '../charts/chart-samples.ts';
 import { type Comparison, TEST_ACCURACY } from '../comparison/compare.ts';
-import type { Clause, Words } from '../comparison/sentences/clause.ts';
-import { onlyContest, say, statedValues, stating } from '../comparison/sentences/clause.ts';
+import { type Clause, onlyContest, say, statedValues, stating, type Words } from '../comparison/sentences/clause.ts';
 import { describeStandings, draftComparison, subjectOf } from '../comparison/sentences/describe.ts';
 import { type Draft, draftOf, withCaveat } from '../comparison/sentences/draft.ts';
 import { shortfallClauses, when } from '../comparison/sentences/one-ranking.ts';
@@ -17,13 +19,11 @@ import { goalText } from '../comparison/sentences/phrases.ts';
 import { areEqual } from '../comparison/verdict.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
 import { limitsOf } from '../question/criterion.ts';
-import type { Target } from '../question/question.ts';
-import { followedTarget } from '../question/question.ts';
+import { followedTarget, type Target } from '../question/question.ts';
 import { type FinishedPoint, meanOf, type RankedPoint, ranked } from '../results/finished-points.ts';
 import type { Results } from '../results/results.ts';
 import { valueAtProgress } from '../statistics/curves.ts';
 import { shownAsOf } from '../table/shown-units.ts';
-import { divergenceSentence } from './divergence-sentence.ts';
 import type { Finding } from './finding.ts';
 import { samplerSentences } from './sampler-answer.ts';
 import type { Reported, Verdict } from './selection.ts';
@@ -201,4 +201,23 @@ function lastValues(training: Training, { comparison, isOfChart }: Finding): rea
   return notes.map((note) =>
     isOfFinal(note) ? { ...note, code: LAST_VALUES, data: { ...note.data, ...data } } : note,
   );
+}
+
+const MAX_POINTS = 4;
+
+/**
+ * The loss of an energy-based model includes an unknown entropy, so its answer also gives the divergence and its baseline.
+ * `undefined` unless there are few points, with one baseline. `isRanked`: whether the verdict has given the divergences.
+ */
+function divergenceSentence(results: Results, points: readonly FinishedPoint[], isRanked: boolean): Note | undefined {
+  if (points.length > MAX_POINTS) return undefined;
+  const valued = ranked(points, (point) => meanOf(point, 'divergence'));
+  const baselines = valued.flatMap((point) => meanOf(point, 'normalDivergence') ?? []).map((value) => rounded(value));
+  if (baselines.length < valued.length || new Set(baselines).size !== 1) return undefined;
+  const names = namesOfPoints(valued, results);
+  const values = valued.map(({ value }, i) => `${rounded(value)}${names[i] && ` with ${quoted(names[i])}`}`);
+  const text = isRanked
+    ? `A fitted normal density has a divergence of ${baselines[0]}.`
+    : `The divergence from the target is ${andList(values)}; a fitted normal density has ${baselines[0]}.`;
+  return answerNote('training/divergence-from-target', text, { continuesAnswer: true });
 }

@@ -23,15 +23,11 @@ interface Study {
   readonly sweepsRates?: boolean;
 }
 
-const rows = (count: number, row: (i: number) => string): string =>
-  Array.from({ length: count }, (_, i) => row(i)).join('\n');
-const noise = (i: number, j: number): string => Math.sin(1 + 12.9898 * i * (j + 1) + 78.233 * j).toFixed(3);
-const features = (i: number): string => Array.from({ length: 12 }, (_, j) => noise(i, j)).join();
-const HEAD = Array.from({ length: 12 }, (_, j) => `x${j}`).join();
-
+/** The test rows contradict the training rows, so each gain in the training is overfitting. */
 const TABLES: Readonly<Record<string, string>> = {
-  'noise.csv': `${HEAD},y\n${rows(20, (i) => `${features(i)},${Number(Number(noise(i, 40)) > 0)}`)}`,
-  'prices.csv': `size,price\n${rows(20, (i) => `${i},${1e5 * (i + 1.5) ** 2 + 0.5}`)}`,
+  'train.csv': 'x,y\n-2,0\n-1,0\n1,1\n2,1',
+  'test.csv': `x,y${'\n-1,1\n1,0'.repeat(20)}`,
+  'prices.csv': `size,price\n${Array.from({ length: 20 }, (_, i) => `${i},${3000 * i + 0.5}`).join('\n')}`,
 };
 const analyzer = createAnalyzer(builtinCatalog, async (uri) => TABLES[uri.slice(uri.lastIndexOf('/') + 1)]);
 const analyze = (text: string) => analyzer(text, 'file:///a.syncline');
@@ -41,7 +37,7 @@ const LOGISTIC = `problem logistic(data: dataset) {
   let margin = (2 * labels(data, batch: 0) - 1) * (features(data, batch: 0) @ w)
   loss = mean(log(1 + exp(-margin)))
 }`;
-const NOISE = 'fromCsv("./noise.csv", label: "y")';
+const ROWS = 'fromCsv("./train.csv", label: "y", test: "./test.csv")';
 const CLUSTER = 'across workers(2, computeTime: 1 ms, gradient: 10 MB) on switched(2, bandwidth: 1 Gbps) using ring';
 const QUADRATIC = { run: 'train quadratic([1, 10]) with method for 20 steps', methods: ['sgd(lr)', 'adam(lr)'] };
 const TIMED = { ...QUADRATIC, run: `train quadratic([1, 10]) with method ${CLUSTER} for 4 steps`, rates: [0.01, 0.1] };
@@ -93,7 +89,7 @@ const WITNESSES: Readonly<Record<string, Study>> = {
   },
   overfitting: {
     declarations: LOGISTIC,
-    run: `train logistic(${NOISE}) with method for 60 steps`,
+    run: `train logistic(${ROWS}) with method for 20 steps`,
     methods: ['sgd(lr / 1000)', 'adam(lr)'],
     rates: [1, 2],
   },
@@ -125,7 +121,7 @@ const WITNESSES: Readonly<Record<string, Study>> = {
     sweepsRates: true,
   },
   largeLabels: {
-    run: 'train twoLayerNetwork(fromCsv("./prices.csv", label: "price")) with method for 20 steps',
+    run: 'train twoLayerNetwork(fromCsv("./prices.csv", label: "price", labels: real), activation: relu) with method for 20 steps',
     methods: ['sgd(lr)', 'momentum(lr)'],
     rates: [0.1, 1],
   },
@@ -238,7 +234,7 @@ describe('a search of one method', () => {
 });
 
 describe('a test loss that overflows', () => {
-  const LINES = [`train logistic(${NOISE}) with method for 40 steps`, 'vary method = [sgd(0.01), adam(300)]'];
+  const LINES = [`train logistic(${ROWS}) with method for 20 steps`, 'vary method = [sgd(0.01), adam(1000)]'];
 
   itLong('gets the caution, and keeps its column in the table', async () => {
     const { report } = await answerTo(LOGISTIC, ...LINES);
@@ -264,7 +260,7 @@ describe('a test loss that overflows', () => {
 
   itLong('is also recognized as NaN, unlike a loss that does not fit the test samples', async () => {
     const asNaN = LOGISTIC.replace('loss = mean', 'loss = 0 * stopGradient(mean(exp(-margin))) + mean');
-    const unfit = LOGISTIC.replace('loss = mean', 'loss = 0 * dot(margin, ones(16)) + mean');
+    const unfit = LOGISTIC.replace('loss = mean', 'loss = 0 * dot(margin, zeros(4)) + mean');
     const [overflowed, absent] = await Promise.all([asNaN, unfit].map((problem) => answerTo(problem, ...LINES)));
     assert.ok(overflowed.cautions.includes('overfitting'));
     assert.ok(!absent.cautions.includes('overfitting'));
