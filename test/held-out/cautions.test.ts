@@ -16,7 +16,11 @@ function findingsOn(note: Note, { runs, report }: Result): readonly string[] {
   const trials = pointsOf(runs.filter(({ isFresh }) => !isFresh));
   const expect = (holds: boolean, kind: string, detail: string): void =>
     void (holds || findings.push(`${kind}: ${detail}`));
-  expect(judgeSentence(note, { report, trials, points: trials, hasInterval: false, expect }), 'unchecked', note.text);
+  expect(
+    judgeSentence(note, { report, trials, points: trials, reported: trials, hasInterval: false, expect }),
+    'unchecked',
+    note.text,
+  );
   return findings;
 }
 

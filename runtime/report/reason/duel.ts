@@ -24,11 +24,12 @@ export interface Duel {
   readonly condition: string;
 }
 
-/** `points` are the two of `pointsToExplain`. `undefined` without a winner, or if its rival has no result. */
+/** `points` are the two of `pointsToExplain`. `undefined` without a single leader, or if its rival has no result. */
 export function duelOf(report: ExperimentReport, points: readonly Row[]): Duel | undefined {
   const criterion = report.comparison?.criteria[0];
   const condition = conditionToExplain(report);
-  if (!criterion || condition?.winner === undefined || condition.ranking[1].shortfall) return undefined;
+  if (!criterion || !report.comparison?.candidates.length || condition?.nLeaders !== 1) return undefined;
+  if (condition.ranking.length < 2 || condition.ranking[1].shortfall) return undefined;
   const [winner, rival] = points.map(
     (point, i): Side => ({
       name: `\`${condition.ranking[i].name}\``,
