@@ -370,14 +370,16 @@ describe('a running trial', () => {
       maxSteps: 2,
       course: { steps: [0, 1], values: { loss: [0.5, 0.245], distance: [1, 0.7] } },
     } as const;
-    const chart = createReport(experiment, [...records.slice(0, -1), running]).charts.at(-1);
-    assert.ok(chart?.kind === 'line');
-    assert.deepEqual(
-      chart.series.map(({ points }) => points.map(({ y }) => y)),
-      [
-        [1, 0.7],
-        [0.25, 0.25],
-      ],
-    );
+    function heightsWith(finished: typeof records): readonly (readonly number[])[] {
+      const chart = createReport(experiment, [...finished.slice(0, -1), running]).charts.at(-1);
+      assert.ok(chart?.kind === 'line');
+      return chart.series.map(({ points }) => points.map(({ y }) => y));
+    }
+    assert.deepEqual(heightsWith(records), [
+      [1, 0.7],
+      [1, 0.5, 0.25],
+    ]);
+    // A trial without a curve is drawn as a level.
+    assert.deepEqual(heightsWith(records.map((record) => ({ ...record, course: undefined })))[1], [0.25, 0.25]);
   });
 });

@@ -171,7 +171,7 @@ describe('a missed target', () => {
   it('loses, but nobody is called first if its bound is lower', async () => {
     const lines = race('within 20 steps', [0.5, 10], [0.1, 1], [0.3, 10]);
     const report = await reportOf(...lines, ...JUDGED);
-    assert.deepEqual(judged(report), ['a', ['70', '> 20 (0 of 2 reached)', '130'], ['false', 'false']]);
+    assert.deepEqual(judged(report), [undefined, ['70', '> 20 (0 of 2 reached)', '130'], ['false', 'false']]);
     const swept = await reportOf(lines[0].replace('[1]', '[c]'), lines[1], 'vary c = [1, 1.1]');
     for (const { answer, comparison } of [report, swept]) {
       assert.match(answer?.text ?? '', /`a` and `c` reach it/);

@@ -116,7 +116,14 @@ describe('the counts in the report of a tuned study', () => {
           nCounts++;
         }
       }
-      check(JSON.stringify([report.answer, report.charts, report.searches]), [runs, ...searches, ...trials]);
+      const ranking = report.comparison?.criteria[0].conditions[0].ranking ?? [];
+      // A method whose settings all diverge has discarded none of them.
+      const discarded = runs.filter(({ axes }) =>
+        ranking.some(
+          ({ point, shortfall }) => point?.name === axes.name && point.lr !== axes.lr && shortfall !== 'diverged',
+        ),
+      );
+      check(JSON.stringify([report.answer, report.charts, report.searches]), [runs, discarded, ...searches, ...trials]);
       for (const [k, { text }] of rowsOf(report).entries())
         check(
           text,
