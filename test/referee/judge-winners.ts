@@ -10,7 +10,8 @@ export function judgeWinners(
 ): void {
   if (candidates.length === 0) return;
   const verdict = report.answer?.sentences?.find(({ statements }) => statements);
-  const wins = verdict?.statements?.filter(({ kind }) => kind === 'wins').map(({ points }) => points[0]) ?? [];
+  const pointsThat = (...kinds: readonly string[]) =>
+    verdict?.statements?.filter(({ kind }) => kinds.includes(kind)).map(({ points }) => points[0]) ?? [];
   const cells = table?.rows.flatMap((row) => row.cells.slice(0, table.columns.length)) ?? [];
   for (const { at, winner, ranking, nLeaders } of main.conditions) {
     const isHere = (point = {}): boolean => isAt({ at: point }, at);
@@ -23,10 +24,11 @@ export function judgeWinners(
     if (nLeaders === 1 && cells.some(({ point }) => isFirst(point)))
       expect(winner ? hasOnlyStar : stars.length === 0, 'winner/stars', `${winner} and ${stars.length} at ${place}`);
 
-    const isSaid = wins.some((point) => isHere(point) && isFirst(point));
+    // A sentence about an optimum calls its winner the lowest.
+    const isSaid = pointsThat('wins', 'best').some((point) => isHere(point) && isFirst(point));
     const nRivals = ranking.filter(({ shortfall }) => !shortfall).length - 1;
     // The only candidate with a result is named without the word that it wins.
-    const isRight = winner ? isSaid || nRivals === 0 : !wins.some(isHere);
+    const isRight = winner ? isSaid || nRivals === 0 : !pointsThat('wins').some(isHere);
     expect(isRight, 'winner/headline', `${winner} at ${place}, but "${headline}"`);
   }
   if (main.nConditions > 1) return;
