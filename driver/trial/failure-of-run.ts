@@ -6,8 +6,8 @@ import { NOT_FINITE } from '../../runtime/base/notes/non-finite-loss.ts';
 import { notesOf } from '../../runtime/base/notes/note.ts';
 import { formatExponential, withCommas } from '../../runtime/base/units/format.ts';
 import type { PointResult } from '../../runtime/operations/point-result.ts';
-import { endsAboveStart } from '../../runtime/report/answers/risen-loss.ts';
 import { rounded } from '../../runtime/report/answers/words.ts';
+import { endsAboveStart } from '../../runtime/report/cautions/risen-loss.ts';
 import { targetOf } from '../../runtime/report/question/training-target.ts';
 import { NO_MESSAGES } from '../../runtime/training/loop/measure-training.ts';
 import { MEMORY_CODE } from '../../runtime/training/methods/check-memory.ts';
@@ -64,9 +64,11 @@ function nonFiniteLossOf(
   return { message, hint: fault.message, part: 'problem', fault };
 }
 
-function lackOfProgress({ metrics, notes, kept }: Finished, experiment: Experiment): string | undefined {
+function lackOfProgress(result: Finished, experiment: Experiment): string | undefined {
+  const { metrics, kept } = result;
   const steps = withCommas(metrics.steps ?? 0);
-  if (notes?.includes(NO_MESSAGES)) return `the workers never communicate in ${steps} steps`;
+  if (notesOf(result).some(({ code }) => code === NO_MESSAGES.code))
+    return `the workers never communicate in ${steps} steps`;
   // Games and samplers have no loss that must fall.
   const target = targetOf(experiment);
   if (target.metric !== 'loss' || target.better !== 'lower' || (metrics.steps ?? 0) < MIN_STEPS) return undefined;

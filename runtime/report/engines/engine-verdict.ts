@@ -1,23 +1,89 @@
 /**
- * The answer of a sweep over engines: whether they agree on the winner, and how far their times differ. Engines model
+ * The verdict of a sweep over engines: whether they agree on the winner, and how far their times differ. Engines model
  * the same system, so a shorter time is no win.
  */
 
-import type { Note } from '../../api/note.ts';
+import { isOperation, type Operation, stopConditionOf } from '../../api/operations.ts';
+import type { Experiment } from '../../api/plan.ts';
+import { namesRead } from '../../base/expr/walk.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { answerNote } from '../../base/notes/note.ts';
+import { warningNote } from '../../base/notes/note.ts';
 import { andList } from '../../base/text/and-list.ts';
+import type { Finding } from '../answers/finding.ts';
+import type { Verdict } from '../answers/selection.ts';
 import { quoted, rounded } from '../answers/words.ts';
 import type { Standings } from '../comparison/compare.ts';
+import { compareBy } from '../comparison/compare-by.ts';
 import { type Entry, isComplete, leadersOf, rank } from '../comparison/ranking.ts';
+import { draftComparison } from '../comparison/sentences/describe.ts';
+import { type Draft, draftOf } from '../comparison/sentences/draft.ts';
 import { areEqual } from '../comparison/verdict.ts';
-import { namingAxes, type RankedPoint } from '../results/finished-points.ts';
+import { fitAt } from '../plans/ranked-plans.ts';
+import { type Inquiry, lowest } from '../question/question.ts';
+import { meanOf, namingAxes, type RankedPoint, ranked } from '../results/finished-points.ts';
 import { axisValueAt, type Results } from '../results/results.ts';
+import { isIncomplete } from '../statistics/outcomes.ts';
+import { engineAxes } from './engine-axes.ts';
+
+const TIME_METRICS: Readonly<Record<Operation, string>> = {
+  allreduce: 'time',
+  step: 'stepTime',
+  pretrain: 'stepTime',
+  train: 'wallClock',
+};
+
+/** `plain` is the verdict of the operation, which stands if the engines do not affect it. */
+export function engineVerdict(
+  plain: Verdict,
+  { study, question, points }: Inquiry,
+  { comparison, isOfChart }: Finding,
+): Verdict {
+  const { experiment, results } = study;
+  const engines = engineAxes(experiment, results);
+  if (engines.length === 0) return plain;
+  const { run } = experiment;
+  const missed = new Set(points.filter(({ point }) => results.outcomesAt(point).some(isIncomplete)));
+  const valid = points.filter((point) => !missed.has(point) && fitAt(point) !== 'does not fit');
+  const sweep = {
+    results,
+    engines,
+    times: ranked(valid, (point) => meanOf(point, TIME_METRICS[run.sentence])),
+  };
+  const difference = differenceSentence(sweep);
+  if (!difference) return plain;
+  // Without a target or a chart of times, trainings are ranked by their loss. Under a time budget, their times say nothing.
+  if ('stop' in run && !stopConditionOf(run) && !drawsTimes(experiment))
+    return run.stop.form === 'budget' ? plain : { ...plain, sentences: [...plain.sentences, difference] };
+  const [ofChart] = isOfChart && comparison ? draftComparison(comparison) : [];
+  // The steps of plans can have different batches.
+  const isAsked = question && (experiment.goal || isOperation('pretrain', run));
+  const objective = isAsked ? question : lowest(TIME_METRICS[run.sentence], study);
+  const winner = winnerSentence(sweep, compareBy(study, objective).main, ofChart);
+  const nTight = points.filter((point) => (fitAt(point) ?? 'fits') !== 'fits').length;
+  const warnings = [
+    missed.size > 0 &&
+      warningNote('engines/incomplete', `Runs are incomplete at ${missed.size} of ${points.length} points.`, {
+        count: missed.size,
+      }),
+    nTight > 0 &&
+      warningNote('plan/tight', `${nTight} of ${points.length} plans fit tightly or not at all.`, { count: nTight }),
+  ];
+  return {
+    sentences: [winner, difference, ...warnings],
+    isWarning: warnings.some(Boolean),
+    isFirst: true,
+  };
+}
+
+function drawsTimes({ charts: [chart], columns }: Experiment): boolean {
+  const drawn = chart?.args.value ?? chart?.args.y;
+  return drawn?.is === 'figure' && namesRead([drawn.figure.expr], columns).has(TIME_METRICS.train);
+}
 
 type Axes = readonly string[];
 type AtPoint = Pick<Entry, 'point'>;
 
-export interface EngineSweep {
+interface EngineSweep {
   readonly results: Results;
   /** See `engineAxes`. */
   readonly engines: Axes;
@@ -29,7 +95,7 @@ export interface EngineSweep {
 type Contest = readonly (readonly Entry[])[];
 
 /** `ofChart` names the winners if the engines agree on them. `undefined` if nothing competes. */
-export function winnerSentence(sweep: EngineSweep, standings: Standings, ofChart: Note | undefined): Note | undefined {
+function winnerSentence(sweep: EngineSweep, standings: Standings, ofChart: Draft | undefined): Draft | undefined {
   const { results, engines } = sweep;
   const rivals = standings.field.candidates;
   const entries = standings.rankings.flatMap((ranking) => ranking.entries.filter(isComplete));
@@ -45,22 +111,22 @@ export function winnerSentence(sweep: EngineSweep, standings: Standings, ofChart
       ([best], i) => `${nameOf(best, rivals, results)} ${i === 0 ? 'wins ' : ''}with ${nameOf(best, engines, results)}`,
     );
     const share = contests.length > 1 ? ` in ${changed.length} of ${contests.length} settings` : '';
-    return answerNote(
+    return draftOf(
       'engines/winner',
-      `The winner changes with the engine${share}: ${placeOf(changed[0][0][0], settings, results)}${andList(wins)}.`,
+      `The winner changes with the engine${share}: ${placeOf(changed[0][0][0], settings, results)}${andList(wins)}`,
     );
   }
   if (ofChart) return ofChart;
   const winners = commonLeaders(contests.flat()).map((point) => nameOf(point, rivals, results));
   if (winners.length === 0)
-    return answerNote('engines/winner', `The engines agree on the winner in each of the ${contests.length} settings.`);
-  if (winners.length > 1) return answerNote('engines/winner', `${andList(winners)} are tied with every engine.`);
+    return draftOf('engines/winner', `The engines agree on the winner in each of the ${contests.length} settings`);
+  if (winners.length > 1) return draftOf('engines/winner', `${andList(winners)} are tied with every engine`);
   const hasTies = contests.flat().some((leaders) => leaders.length > 1);
-  return answerNote('engines/winner', `${winners[0]} is fastest${hasTies ? ' or tied' : ''} with every engine.`);
+  return draftOf('engines/winner', `${winners[0]} is fastest${hasTies ? ' or tied' : ''} with every engine`);
 }
 
 /** Names the largest ratio between two engines. `undefined` until a setting has the times of two engines. */
-export function differenceSentence({ results, engines, times }: EngineSweep): Note | undefined {
+function differenceSentence({ results, engines, times }: EngineSweep): Draft | undefined {
   const others = axesWithout(engines, results);
   const pairs = splitBy(times, others, results)
     .filter((points) => points.length > 1)
@@ -73,9 +139,9 @@ export function differenceSentence({ results, engines, times }: EngineSweep): No
     : '';
   const verdict = areEqual(widest[0].value, widest[1].value) ? 'agree within 1 %' : `differ${factor}`;
   const values = widest.map((point) => `${rounded(point.value, 's')} with ${nameOf(point, engines, results)}`);
-  return answerNote(
+  return draftOf(
     'engines/difference',
-    `The engines' times ${verdict}: ${placeOf(widest[0], others, results)}${andList(values)}.`,
+    `The engines' times ${verdict}: ${placeOf(widest[0], others, results)}${andList(values)}`,
   );
 }
 
