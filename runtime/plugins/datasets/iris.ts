@@ -14,7 +14,7 @@ export const iris = defineDataset({
   summary: "Fisher's iris flowers: 150 flowers of three species, with four lengths in centimetres.",
   doc: `The features are the length and width of the sepal and the petal. With \`standardized\`, each has mean 0 and standard deviation 1 over all flowers. One species is
 easy to separate, and the other two overlap. 120 flowers are training samples, 30 are test samples. The species alternate, so
-\`split: dealt\` can give a worker a single species, for example with three workers.
+\`split: dealt\` can give a worker a single species, for example with three workers; \`split: shuffled\` mixes them.
 
 **Validated** means and counts of the published table.`,
   cites: [

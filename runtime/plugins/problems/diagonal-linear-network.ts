@@ -108,6 +108,7 @@ the sparse weights, without noise they do not.`,
       dimension: 2 * nFeatures,
       ...workOnSamples({ batch, split }, nSamples, 2 * nFeatures),
       role: 'minimum',
+      lossKind: 'squared error',
       selectsSamples: true,
       layers: [
         { name: 'u', offset: 0, rows: nFeatures, columns: 1 },

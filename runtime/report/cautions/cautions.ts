@@ -11,6 +11,7 @@ import { finalWeights } from './final-weights.ts';
 import { freeWork } from './free-work.ts';
 import { identicalPoints } from './identical-points.ts';
 import { largeLabels } from './large-labels.ts';
+import { mixedLosses } from './mixed-losses.ts';
 import { moments } from './moments.ts';
 import { noBetterThanConstant } from './no-better-than-constant.ts';
 import { nonFiniteLoss } from './non-finite-loss.ts';
@@ -27,6 +28,7 @@ export const CAUTIONS: Readonly<Record<string, Caution>> = {
   nonFiniteLoss,
   divergence,
   risenLoss,
+  mixedLosses,
   failedSpread,
   avoidedCable,
   collisions,

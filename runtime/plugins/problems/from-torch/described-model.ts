@@ -93,7 +93,7 @@ export function checkSampling(model: DescribedModel, batch: number, split: strin
     return error(
       'split',
       `\`split: ${split}\` needs one label per sample, found ${labels?.perSample ?? 'none'}`,
-      'use `split: dealt`, or samples such as `(input, label)`',
+      'use `split: shuffled`, or samples such as `(input, label)`',
     );
   return found;
 }

@@ -41,7 +41,7 @@ export const MIXTURE_PARAMS = {
   concentration: {
     knownAs: ['Dirichlet alpha'],
     kind: 'positive',
-    doc: 'For the random splits: the concentration of their Dirichlet distribution. With 100, workers have nearly the same data; with 0.1, `dirichlet` and `byClass` give each worker mostly one class, and `unequal` gives most samples to a few workers.',
+    doc: 'For `dirichlet`, `unequal` and `byClass`: the concentration of their Dirichlet distribution. With 100, workers have nearly the same data; with 0.1, `dirichlet` and `byClass` give each worker mostly one class, and `unequal` gives most samples to a few workers.',
     default: 1,
     suggestions: ['0.1', '1', '10'],
     synonyms: ['alpha'],
@@ -187,19 +187,23 @@ export function checkData(
       },
     ];
   }
-  const canBeReal = wants === 'real labels' && descriptor.params.labels?.choices?.real !== undefined;
+  const realParam = wants === 'real labels' ? labelTypeParameter(descriptor) : undefined;
   const found = nClasses === null ? 'real labels' : `${nClasses} ${nClasses === 1 ? 'class' : 'classes'}`;
   return [
     {
       code: 'problem/data',
       message: `\`${problem}\` needs ${wants}, found ${found} in \`${label}\``,
-      hint: canBeReal
-        ? `add \`labels: real\` to \`${descriptor.name}\` if its labels are numbers`
+      hint: realParam
+        ? `add \`${realParam}: real\` to \`${descriptor.name}\` if its labels are numbers`
         : 'choose another data set or another problem',
       param: 'data',
     },
   ];
 }
+
+/** The parameter that says whether numeric labels are `real` or `classes`. */
+export const labelTypeParameter = ({ params }: DatasetDescriptor): string | undefined =>
+  Object.keys(params).find((name) => params[name].choices?.real !== undefined);
 
 export function datasetShape({ descriptor, values }: BoundKind<DatasetDescriptor>): DatasetShape {
   return descriptor.shape(values);

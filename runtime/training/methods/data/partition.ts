@@ -7,7 +7,8 @@ import { dealByDirichlet, drawDirichlet, groupsOf, shuffle } from './deal-sample
 
 export const SPLITS = {
   shared: 'Every worker draws from all samples.',
-  dealt: 'Samples are assigned round-robin: worker v of n has the samples v, v + n, and so on, so the data are IID.',
+  dealt:
+    'Samples are assigned round-robin: worker v of n has the samples v, v + n, and so on. If the rows repeat a pattern, as the classes of `digits`, `iris` and `blobs` do, the workers can get different data; the result then has a warning.',
   sorted: 'Samples are sorted by label and split into equal parts, so workers have different (non-IID) data.',
   dirichlet:
     'Workers have equally many samples, each with its own random (non-IID) mixture of classes; `concentration` says how much the mixtures differ.',
@@ -19,6 +20,7 @@ export const SPLITS = {
     'Each worker has the samples of one client, from the column that `client` of `fromCsv` names. With fewer workers than clients, the clients are assigned round-robin.',
   blocks:
     'Each worker has a block of consecutive samples, in the order of the data set. The blocks are equal, except that the last worker also gets the remainder.',
+  shuffled: 'Samples are shuffled with the seed of the run and split into equal parts, so the data are IID.',
 } as const;
 
 export type Split = keyof typeof SPLITS;
@@ -76,6 +78,11 @@ function partitionAmongOwners(
         count: (worker) => (worker === nWorkers - 1 ? nSamples - worker * size : size),
         at: (worker, k) => worker * size + k,
       };
+    }
+    case 'shuffled': {
+      const order = indices();
+      shuffle(order, random);
+      return inEqualParts(Int32Array.from(order));
     }
     case 'sorted':
       return inEqualParts(Int32Array.from(indices()).sort((a, b) => labels[a] - labels[b] || a - b));

@@ -4,7 +4,7 @@ import { type UnusedArguments, type Usage, unusedIf } from '../../../api/usage.t
 import type { Sampling } from './data-params.ts';
 import type { Split } from './partition.ts';
 
-const RANDOM_SPLITS: readonly Split[] = ['dirichlet', 'unequal', 'byClass'];
+const DIRICHLET_SPLITS: readonly Split[] = ['dirichlet', 'unequal', 'byClass'];
 
 export function unusedSampling({ batch, split }: Sampling, usage: Usage): readonly UnusedArguments[] {
   const { nWorkers, optimizer, requestedMetrics } = usage;
@@ -19,9 +19,11 @@ export function unusedSampling({ batch, split }: Sampling, usage: Usage): readon
       'add several workers, as in `across workers(8)`',
     ),
     ...unusedIf(
-      !RANDOM_SPLITS.includes(split),
+      !DIRICHLET_SPLITS.includes(split),
       ['concentration'],
-      split === 'shared' ? 'all workers share the samples' : `\`split: ${split}\` is not random`,
+      split === 'shared'
+        ? 'all workers share the samples'
+        : `\`split: ${split}\` ${split === 'shuffled' ? 'draws no proportions' : 'is not random'}`,
       'it applies to `split: dirichlet`, `unequal` and `byClass`',
     ),
     ...unusedIf(

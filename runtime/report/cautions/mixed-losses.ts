@@ -1,0 +1,61 @@
+/** Warns if an answer ranks losses of different kinds, such as a squared error and a cross-entropy. */
+
+import { warningNote } from '../../base/notes/note.ts';
+import type { Reported, Verdict } from '../answers/selection.ts';
+import { quoted } from '../answers/words.ts';
+import { namesOfPoints } from '../looks/point-names.ts';
+import { type FinishedPoint, isAt } from '../results/finished-points.ts';
+import { defineCaution } from './caution.ts';
+
+const LOSS = /^(?:loss|testLoss|validationLoss|ownLoss|suboptimality)$/;
+
+const kindOf = ({ runs }: FinishedPoint): string | undefined => runs[0]?.lossKind;
+
+/** The kinds that a written loss can have, of which only its labels are known. */
+const POSSIBLE: Readonly<Record<string, readonly string[]>> = {
+  'regression loss': ['squared error', 'summed squared error'],
+  'regression loss of standardized labels': [
+    'squared error of standardized labels',
+    'summed squared error of standardized labels',
+  ],
+  'classification loss': ['cross-entropy', 'summed cross-entropy', 'squared error of one-hot labels'],
+};
+
+const areAlike = (a: string, b: string): boolean =>
+  a === b || Boolean(POSSIBLE[a]?.includes(b) || POSSIBLE[b]?.includes(a));
+
+export const mixedLosses = defineCaution({
+  find(reported, verdict) {
+    if (new Set(reported.tried.flatMap((point) => kindOf(point) ?? [])).size < 2) return undefined;
+    for (const ranking of rankingsByLoss(reported, verdict)) {
+      const [first, ...others] = ranking.filter(kindOf);
+      const other = others.find((point) => !areAlike(kindOf(first) as string, kindOf(point) as string));
+      if (other) return [first, other];
+    }
+    return undefined;
+  },
+  word(points, { study }) {
+    const [first, other] = namesOfPoints(points, study.results).map(quoted);
+    const [own, others] = points.map(kindOf) as [string, string];
+    const text = `These losses are not comparable: ${first} has a ${own}, and ${other} a ${others}. Give both the same loss and labels, as with \`labels: real\`, or compare another metric.`;
+    return warningNote('training/mixed-losses', text, { first: own, other: others });
+  },
+  place: () => 'beside',
+});
+
+/** Without a comparison, the best point of a search has beaten its other trials. */
+function rankingsByLoss(
+  { study, question, tried }: Reported,
+  { comparison }: Verdict,
+): readonly (readonly FinishedPoint[])[] {
+  const { quantities } = study.results;
+  if (!comparison) return question && LOSS.test(quantities.metricOf(question.figure.expr) ?? '') ? [tried] : [];
+  const criteria = comparison.criteria.filter(({ quantity, levelOf }) => LOSS.test((levelOf ?? quantity).label));
+  return criteria.flatMap(({ conditions }) => {
+    const rankings = conditions.map(({ ranking }) =>
+      ranking.flatMap(({ point }) => tried.find((one) => point && isAt(one, point)) ?? []),
+    );
+    // Without rivals, the answer compares the conditions.
+    return rankings.every((ranking) => ranking.length < 2) ? [rankings.flat()] : rankings;
+  });
+}
