@@ -59,6 +59,11 @@ const WITNESSES: Readonly<Record<string, Study>> = {
   },
   divergence: { ...QUADRATIC, rates: [5, 10] },
   risenLoss: { ...QUADRATIC, rates: [0.21, 0.22] },
+  mixedLosses: {
+    run: 'train method with sgd(lr) for 5 steps',
+    methods: ['network(dense(4, 3), data: iris)', 'network(dense(4, 3), data: iris, loss: squares)'],
+    rates: [0.01, 0.1],
+  },
   failedSpread: SAMPLERS,
   avoidedCable: {
     run: 'allreduce lr * 1 MB on weakLink(torus(4, 4, bandwidth: 25 GB/s), 0, 1, speed: method) using ring',

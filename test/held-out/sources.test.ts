@@ -1,0 +1,140 @@
+/** The same samples give the same numbers, notes and warnings from every kind of file. */
+import assert from 'node:assert/strict';
+import { parquetWriteBuffer } from 'hyparquet-writer';
+import { createAnalyzer } from '../../language/analyze.ts';
+import { notesOf } from '../../runtime/base/notes/note.ts';
+import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { itLong } from '../size.ts';
+import { run } from './project.ts';
+
+/** The labels 1, 2 and 4 take turns, so three workers get one each from `split: dealt`. */
+const LABELS = Array.from({ length: 60 }, (_, i) => [1, 2, 4][i % 3]);
+const ROWS = LABELS.map((label, i) => [label / 2 + Math.round(8 * Math.sin(i * i)) / 8, (i % 7) / 4 + 0.125]);
+const BITS = ROWS.map(([a, b]) => [Number(a > 1), Number(b > 1)]);
+
+const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
+
+function npy(values: Float64Array | Uint8Array, shape: readonly number[]): Uint8Array {
+  const type = values instanceof Uint8Array ? '|u1' : '<f8';
+  const header = `${`{'descr': '${type}', 'fortran_order': False, 'shape': (${shape.join(', ')},), }`.padEnd(117)}\n`;
+  return Uint8Array.of(
+    0x93,
+    ...encode('NUMPY'),
+    1,
+    0,
+    header.length,
+    0,
+    ...encode(header),
+    ...new Uint8Array(values.buffer),
+  );
+}
+
+const columns = [0, 1].map((j) => ({ name: 'ab'[j], data: ROWS.map((row) => row[j]) }));
+const FILES: Readonly<Record<string, Uint8Array>> = {
+  't.csv': encode(['a,b,y', ...ROWS.map((row, i) => [...row, LABELS[i]].join())].join('\n')),
+  't.parquet': new Uint8Array(parquetWriteBuffer({ columnData: [...columns, { name: 'y', data: LABELS }] })),
+  't.libsvm': encode(ROWS.map(([a, b], i) => `${LABELS[i]} 1:${a} 2:${b}`).join('\n')),
+  'x.npy': npy(Float64Array.from(ROWS.flat()), [60, 2]),
+  'y.npy': npy(Float64Array.from(LABELS), [60]),
+  'bits.npy': npy(Uint8Array.from(BITS.flat()), [60, 2]),
+  'floats.npy': npy(Float64Array.from(BITS.flat()), [60, 2]),
+  'pixels.npy': npy(
+    Uint8Array.from(BITS.flat(), (bit) => 255 * bit),
+    [60, 2],
+  ),
+  'counts.npy': npy(
+    Uint8Array.from(BITS.flat(), (bit) => 3 * bit),
+    [60, 2],
+  ),
+  'prices.npy': npy(
+    Float64Array.from(LABELS, (_, i) => 100 + 10 * i),
+    [60],
+  ),
+};
+const bytesOf = (uri: unknown): Uint8Array => FILES[String(uri).replace(/.*\//, '')];
+const analyze = createAnalyzer(
+  builtinCatalog,
+  async (uri) => new TextDecoder().decode(bytesOf(uri)),
+  async (uri) => bytesOf(uri),
+);
+
+const arrays = (samples: string, labels = 'y', more = ''): string =>
+  `fromArrays("./${samples}.npy", labels: "./${labels}.npy", judged: 0${more})`;
+
+/**
+ * The arguments undo the only differences. Tables are standardized, because their columns have any unit, while pixels
+ * and sparse features are not. LIBSVM collections come with a test file, so no rows are held out.
+ */
+const TABLE = 'fromCsv("./t.csv", standardized: false, judged: 0)';
+const SOURCES = [TABLE.replace('csv', 'parquet'), 'fromLibsvm("./t.libsvm")', arrays('x'), `prepared(${TABLE})`];
+
+const WRITTEN = `problem linear(data: dataset) {
+  state w = zeros(featureCount(data))
+  loss = mean((features(data, batch: 0) @ w - labels(data, batch: 0)) ^ 2)
+}`;
+
+async function outcomeOf(problem: string, workers = '') {
+  const text = `${WRITTEN}\nexperiment e { train ${problem} with sgd(0.1) ${workers} for 5 steps }`;
+  const { issues, planned } = await analyze(text, 'file:///e.syncline');
+  assert.ok(planned, JSON.stringify(issues));
+  const [record] = run(planned.plan.experiments[0]).runs;
+  const notes = notesOf(record);
+  return {
+    loss: Number(record.metrics.loss),
+    codes: issues.map(({ code }) => code).filter((code) => code !== 'name/unused'),
+    notes: notes.filter(({ code }) => code !== 'data/samples').map(({ text }) => text),
+    description: notes.find(({ code }) => code === 'data/samples')?.text ?? '',
+  };
+}
+
+describe('the same samples from every source', () => {
+  const STUDIES: readonly (readonly [problem: string, workers: string, codes: readonly string[], nNotes: number])[] = [
+    ['softmaxRegression(DATA)', '', [], 0],
+    ['leastSquares(DATA, intercept: true)', '', [], 0],
+    ['linear(DATA)', '', ['problem/renumbered-labels'], 0],
+    ['softmaxRegression(prepared(DATA, classes: [1, 2]))', '', ['dataset/class-index'], 0],
+    ['softmaxRegression(prepared(DATA, classes: [0, 1]))', '', [], 0],
+    ['softmaxRegression(DATA, split: dealt)', 'across workers(3)', [], 1],
+    ['softmaxRegression(DATA, split: dealt)', 'across workers(4)', [], 0],
+    ['softmaxRegression(DATA, split: shuffled)', 'across workers(3)', [], 0],
+    [
+      'pretrained(softmaxRegression(prepared(DATA, scale: signed)), sgd(0.1), 3, softmaxRegression(DATA))',
+      '',
+      ['problem/other-encoding'],
+      0,
+    ],
+  ];
+  for (const [problem, workers, codes, nNotes] of STUDIES) {
+    itLong(`agree in ${problem} ${workers}`, async () => {
+      const expected = await outcomeOf(problem.replaceAll('DATA', TABLE), workers);
+      assert.deepEqual([expected.codes, expected.notes.length], [codes, nNotes]);
+      for (const source of SOURCES) {
+        const found = await outcomeOf(problem.replaceAll('DATA', source), workers);
+        assert.ok(Math.abs(found.loss / expected.loss - 1) < 1e-12, source);
+        assert.deepEqual([found.codes, found.notes], [expected.codes, expected.notes], source);
+      }
+    });
+  }
+});
+
+describe('arrays', () => {
+  it('of bytes that are 0 or 1 equal floats, and so do pixels of 0 or 255', async () => {
+    const [floats, bits, pixels, counts] = [
+      await outcomeOf(`softmaxRegression(${arrays('floats')})`),
+      await outcomeOf(`softmaxRegression(${arrays('bits')})`),
+      await outcomeOf(`softmaxRegression(${arrays('pixels')})`),
+      await outcomeOf(`softmaxRegression(${arrays('counts')})`),
+    ];
+    assert.deepEqual([bits, pixels], [floats, floats]);
+    assert.match(counts.description, /divided by 255, although the largest is 3/);
+  });
+
+  it('keep whole prices with the argument that their warning names', async () => {
+    const network = (more: string) => outcomeOf(`twoLayerNetwork(${arrays('x', 'prices', more)})`);
+    assert.ok((await network('')).codes.includes('problem/guessed-classes'));
+    assert.ok(!(await network(', labelType: classes')).codes.includes('problem/guessed-classes'));
+    const real = await outcomeOf(`linear(${arrays('x', 'y', ', labelType: real')})`);
+    const table = await outcomeOf(`linear(${TABLE.replace(')', ', labels: real)')})`);
+    assert.deepEqual([real.loss, real.codes], [table.loss, []]);
+  });
+});

@@ -1,0 +1,147 @@
+/** Samples that are chosen by position get a warning if they differ from the whole, and its advice removes it. */
+import assert from 'node:assert/strict';
+import type { Dataset } from '../../runtime/api/oracles.ts';
+import { notesOf } from '../../runtime/base/notes/note.ts';
+import { createStream } from '../../runtime/base/random/random-stream.ts';
+import { partitionOf, rowsOfWorker } from '../../runtime/training/methods/data/partition.ts';
+import { clearDifference } from '../../runtime/training/methods/data/resemblance.ts';
+import { itLong } from '../size.ts';
+import { checked, planned, run } from './project.ts';
+
+const tableOf = (header: string, rowAt: (i: number) => readonly unknown[]): string =>
+  [header, ...Array.from({ length: 300 }, (_, i) => rowAt(i).join())].join('\n');
+const noise = (i: number): string => Math.sin(i * i).toFixed(3);
+
+const FILES = {
+  /** Business days, so every fifth row is a Friday. */
+  'days.csv': tableOf('weekday,x,y', (i) => [i % 5, noise(i), Math.cos(i * i * 3).toFixed(3)]),
+  'shifts.csv': tableOf('weekday,y', (i) => [i % 5, i < 150 ? 'no' : 'yes']),
+  'sorted.csv': tableOf('x,y', (i) => [noise(i), i < 150 ? 'no' : 'yes']),
+  'city.csv': tableOf('area,rooms,y', (i) => [60 + 10 * Number(noise(i)), noise(2 * i), noise(3 * i)]),
+  'town.csv': tableOf('area,rooms,y', (i) => [90 + 10 * Number(noise(i)), noise(2 * i), noise(3 * i)]),
+  'clients.csv': tableOf('site,x,y', (i) => ['abc'[i % 3], noise(i), i % 2]),
+};
+
+async function warningsOf(problem: string, workers = ''): Promise<readonly string[]> {
+  const [record] = run(await planned(`${problem} with sgd(0.1) ${workers} for 1 steps`, FILES)).runs;
+  const notes = notesOf(record).filter(({ code, role }) => code === 'data/unlike-whole' && role === 'warning');
+  return notes.map(({ text }) => text);
+}
+
+describe('samples that are chosen by position', () => {
+  const days = (more = ''): string => `fromCsv("./days.csv", standardized: true${more})`;
+  const SORTED = 'fromCsv("./sorted.csv", standardized: true)';
+  const CASES: readonly (readonly [problem: string, workers: string, evidence: RegExp, remedy: string])[] = [
+    [
+      'softmaxRegression(digits, split: dealt)',
+      'across workers(10)',
+      /100 % of the samples of worker 0 have the class `0`, against 10 %.*split: shuffled/,
+      'softmaxRegression(digits, split: shuffled)',
+    ],
+    [
+      'softmaxRegression(digits, split: dealt)',
+      'across workers(8)',
+      /20 % of the samples of worker 0/,
+      'softmaxRegression(digits, split: sorted)',
+    ],
+    [
+      `leastSquares(${days()})`,
+      '',
+      /`weekday` is above its mean in 100 % of them, against 40 %.*judged: 7/,
+      `leastSquares(${days(', judged: 7')})`,
+    ],
+    [
+      `network(dense(1, 2), data: ${SORTED}, measured: 100)`,
+      '',
+      /100 % of them have the class `no`, against 50 %.*measured: 0/,
+      `network(dense(1, 2), data: ${SORTED}, measured: 0)`,
+    ],
+    [
+      `softmaxRegression(prepared(${SORTED}, samples: 130))`,
+      '',
+      /92 % of them have the class `no`/,
+      `softmaxRegression(prepared(${SORTED}))`,
+    ],
+    [
+      'softmaxRegression(prepared(fromCsv("./shifts.csv", judged: 0), validation: 20%))',
+      '',
+      /validation samples.*`weekday`.*validation: 17%/,
+      'softmaxRegression(prepared(fromCsv("./shifts.csv", judged: 0), validation: 17%))',
+    ],
+  ];
+  for (const [problem, workers, evidence, remedy] of CASES) {
+    it(`are reported for ${problem} ${workers}`, async () => {
+      const [warning, ...others] = await warningsOf(problem, workers);
+      assert.match(warning, evidence);
+      assert.deepEqual([others, await warningsOf(remedy, workers)], [[], []]);
+    });
+  }
+
+  itLong('are reported by chance in fewer than one of 100 random tables', () => {
+    const random = createStream(1, 0, 'tables');
+    let nReported = 0;
+    const nTables = 600;
+    for (let table = 0; table < nTables; table++) {
+      const [nSamples, nFeatures] = [20 + random.integer(300), 1 + random.integer(12)];
+      const nClasses = table % 3 === 0 ? null : 2 + random.integer(9);
+      // Skewed, so that some classes and values are rare.
+      const features = new Float64Array(nSamples * nFeatures).map(() => random.uniform() ** 6);
+      const labels = new Float64Array(nSamples).map(() => Math.floor((nClasses ?? 50) * random.uniform() ** 2));
+      const data: Dataset = { nSamples, nFeatures, nClasses, features, labels };
+      const nWorkers = [2, 5, 16][random.integer(3)];
+      const partition = partitionOf(data, 'dealt', 1, { nWorkers, random });
+      const groups = Array.from({ length: nWorkers }, (_, worker) => ({ data, rows: rowsOfWorker(partition, worker) }));
+      if (clearDifference(groups)) nReported++;
+    }
+    assert.ok(nReported < nTables / 100, `${nReported}`);
+  });
+
+  it('are all used once by `split: shuffled`, in equal shares', () => {
+    const data = { nSamples: 103, labels: new Float64Array(103) } as Dataset;
+    const partition = partitionOf(data, 'shuffled', 1, { nWorkers: 4, random: createStream(0, 0, 'data') });
+    const shares = [0, 1, 2, 3].map((worker) => [...rowsOfWorker(partition, worker)]);
+    assert.deepEqual(shares.map(({ length }) => length).sort(), [25, 26, 26, 26]);
+    assert.equal(new Set(shares.flat()).size, 103);
+  });
+});
+
+describe('the checker compares data where two parts meet:', () => {
+  const codesOf = async (training: string, declarations = ''): Promise<readonly string[]> =>
+    (await checked(`${training} for 1 steps`, FILES, declarations)).issues.map(({ code }) => code);
+
+  it('the columns and scales of a pretraining', async () => {
+    const transfer = (now: string, before: string) =>
+      codesOf(
+        `pretrained(leastSquares(fromCsv(${now}), intercept: true), sgd(1e-4), 2, leastSquares(fromCsv(${before}), intercept: true)) with sgd(1e-4)`,
+      );
+    const RAW = ', standardized: false';
+    assert.deepEqual(await transfer('"./town.csv"', '"./city.csv"'), ['problem/other-encoding']);
+    assert.deepEqual(await transfer(`"./town.csv"${RAW}`, `"./city.csv"${RAW}`), []);
+    assert.deepEqual(await transfer('"./city.csv", features: ["rooms", "area"]', '"./city.csv"'), [
+      'problem/other-encoding',
+    ]);
+    assert.deepEqual(await transfer('"./city.csv", judged: 3', '"./city.csv"'), []);
+  });
+
+  it('the classes of a pretraining, which may differ but not move', async () => {
+    const transfer = (now: string) =>
+      codesOf(
+        `pretrained(softmaxRegression(prepared(digits, ${now})), sgd(0.1), 2, softmaxRegression(prepared(digits, [0, 1]))) with sgd(0.1)`,
+      );
+    assert.deepEqual([await transfer('[2, 3]'), await transfer('[1, 2]')], [[], ['problem/other-encoding']]);
+  });
+
+  it('clients and workers', async () => {
+    const DATA = 'fromCsv("./clients.csv", client: "site")';
+    const withSplit = (split: string, workers = 3) =>
+      codesOf(`softmaxRegression(${DATA}${split}) with sgd(0.1) across workers(${workers})`);
+    assert.deepEqual(await withSplit(''), ['problem/unused-clients']);
+    assert.deepEqual(
+      [await withSplit(', split: shared'), await withSplit(', split: byClient'), await withSplit('', 1)],
+      [[], [], []],
+    );
+    const written = `problem level {\nstate w = [0]\nloss = mean((w[0] - labels(${DATA}, batch: 0)) ^ 2)\n}`;
+    assert.deepEqual(await codesOf('level with sgd(0.1) across workers(3)', written), ['problem/unused-clients']);
+    assert.deepEqual(await codesOf('level(split: shared) with sgd(0.1) across workers(3)', written), []);
+  });
+});
