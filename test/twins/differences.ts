@@ -38,9 +38,9 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     twins: BOTH,
-    reason: 'A loss alone defines no predicted class, and no known solution.',
+    reason: 'A loss alone defines no predicted class and no known solution, and does not say what kind of loss it is.',
     observations: ['columns'],
-    fields: ['facts.nClasses'],
+    fields: ['facts.nClasses', 'facts.lossKind'],
     probe: `${PLAIN}\nexpect testAccuracy > 0.5`,
     message: /error.*`testAccuracy`/,
   },

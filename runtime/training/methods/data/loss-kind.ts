@@ -7,7 +7,8 @@ import { sourceOf } from './encoding.ts';
 
 export function lossKindOf(problem: BoundKind<ProblemDescriptor>): string | undefined {
   const { lossKind } = problem.descriptor.facts(problem.values);
-  if (!lossKind) return undefined;
+  // The facts of an older plugin can have a field of this name with another meaning.
+  if (typeof lossKind !== 'string') return undefined;
   const isStandardized = datasetsIn(innermostProblem(problem)).some(
     (data) => sourceOf(data).values.labels === 'standardized',
   );
