@@ -23,6 +23,7 @@ import { nearest } from './semantics/names/nearest.ts';
 import { isCallee } from './semantics/names/resolve.ts';
 import { spanOf } from './semantics/span.ts';
 import { isWrittenList } from './semantics/values/is-list-value.ts';
+import { type SettingWarning, warningsOnSettings } from './setting-warnings.ts';
 import { explainCharacter } from './syntax/explain-character.ts';
 import { explainParserError } from './syntax/explain-parser-error.ts';
 import { plainNumber } from './syntax/odd-number.ts';
@@ -55,6 +56,8 @@ export interface Overridden {
   origin(place: Place): Origin;
   /** The text without the other experiments, if only one runs; settings need not fit the others. */
   readonly alone?: Overridden;
+  /** Where a setting reaches less or more of the file than its name suggests. */
+  readonly warnings?: readonly SettingWarning[];
 }
 
 interface Edit {
@@ -92,7 +95,9 @@ function overrideText(
   if (again) throw new SettingError(`\`${again.name}\` is set twice`);
   const edits = isBroken ? [] : settings.flatMap((setting) => editsFor(setting, model, experiment, parser));
   const others = isBroken ? [] : othersThan(experiment, model);
-  return { ...apply(text, edits), ...(others.length > 0 && { alone: apply(text, [...edits, ...others]) }) };
+  const warnings = isBroken ? [] : warningsOnSettings(settings, model, experiment);
+  const alone = others.length > 0 && { alone: { ...apply(text, [...edits, ...others]), warnings } };
+  return { ...apply(text, edits), warnings, ...alone };
 }
 
 /** Removes all other experiments but keeps their line breaks, so that positions stay valid. */

@@ -25,9 +25,10 @@ export function claimLabel(claim: ClaimResult): ClaimLabel {
   const noise = claim.nWithinNoise ? ', within the noise' : '';
   const resolution = claim.nWithinResolution ? ', within the resolution' : '';
   const luck = claim.oneSeed ? ', one seed' : '';
+  const caveats = (claim.caveats ?? []).map((caveat) => `, ${caveat}`).join('');
   return {
     verdict,
-    text: `${MARKS[verdict]} ${figure}${noise}${resolution}${luck}`,
+    text: `${MARKS[verdict]} ${figure}${noise}${resolution}${luck}${caveats}`,
     hover: `**${verdict}**: ${sentences.join('; ')}`,
   };
 }

@@ -9,6 +9,7 @@ import { beforeRun } from '../../runtime/base/expr/before-run.ts';
 import { axesOfFold } from '../../runtime/base/expr/evaluate.ts';
 import { createGrid } from '../../runtime/base/expr/grid.ts';
 import { createNormalizer } from '../../runtime/base/expr/normal-form.ts';
+import { withTolerance } from '../../runtime/base/expr/tolerant.ts';
 import { subexpressions } from '../../runtime/base/expr/walk.ts';
 import { assess } from '../../runtime/report/claims/assess.ts';
 import { constant } from './constant.ts';
@@ -37,8 +38,9 @@ export function whySkipped(
 function isReached({ where }: Claim, experiment: Experiment): boolean {
   if (!where) return true;
   const { grid, scopeAt } = beforeRun(experiment);
+  const tolerant = withTolerance(where);
   for (let point = 0; point < grid.nPoints; point++) {
-    const met = assess(where, scopeAt(point), experiment.columns);
+    const met = assess(tolerant, scopeAt(point), experiment.columns);
     if (!met.known || met.holds) return true;
   }
   return false;

@@ -127,6 +127,8 @@ export interface Context {
   readonly recursion?: { readonly declaration: ast.FnDeclaration; readonly call: Elaborated };
   /** The comparisons that can read results; absent outside of experiments. */
   readonly comparisons?: Map<ast.Comparison, Extract<Expr, { op: 'binary' }>>;
+  /** The value that each fold aggregates, and that each selection reads elsewhere; absent outside of experiments. */
+  readonly operandOf?: Map<ast.Call | ast.Index, Expr>;
 }
 
 /** The value of an expression that reads no axis and no result, and that is certain to be quick. */

@@ -70,6 +70,8 @@ export type Expr =
       readonly target: Expr;
       /** Several axes pool their points. */
       readonly over: string | readonly string[] | null;
+      /** `where: size >= 10 MB` keeps only the points that meet it. It reads no results. */
+      readonly where?: Expr;
       /** Set by reports if the fold selects the best value, which a diverged run cannot have. */
       readonly selectsBest?: true;
       readonly args: readonly Expr[];

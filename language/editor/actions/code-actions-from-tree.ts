@@ -11,6 +11,7 @@ import { SETTING_DIAGNOSTICS } from '../../docs/diagnostics/settings.ts';
 import * as ast from '../../generated/ast.ts';
 import { sourceText } from '../../semantics/context.ts';
 import { descriptorOfCall, isOperation, type Operation, paramOfArgument } from '../../semantics/expectation.ts';
+import { HIDDEN_METRIC, otherName, resultAround } from '../../semantics/lines/effects/check-hidden-metrics.ts';
 import { spanOf } from '../../semantics/span.ts';
 import { inferredCountsAt, withRealDefault } from '../../semantics/values/mistakes/inferred-count.ts';
 import { leavesOf, nodesIn } from '../../syntax/walk-tree.ts';
@@ -52,6 +53,7 @@ const QUICK_FIXES: Readonly<Record<string, QuickFixesOf>> = {
   'experiment/unused-axis': removeUnusedAxis,
   'measure/no-training': removeStatement,
   'name/duplicate': renameDeclaration,
+  [HIDDEN_METRIC]: uncoverMetric,
   'name/unknown': (marked) =>
     [varyNamedPart, declareName, declareState, removeImplied].flatMap((fixesOf) => fixesOf(marked)),
   'search/goals': removeStatement,
@@ -160,6 +162,28 @@ function renameDeclaration({ node, range, document }: Marked): QuickFix[] {
   const name = freeName(node.name, document.textDocument.getText());
   const places = [range, ...referencesTo(node)];
   return [{ title: `Rename it to \`${name}\``, edits: places.map((place) => TextEdit.replace(place, name)) }];
+}
+
+/** Renames a constant wherever it is meant, so that the lines with a warning read the metric of its old name. */
+function uncoverMetric({ node, range, document }: Marked): QuickFix[] {
+  const declaration = ast.isNameReference(node) ? node.target?.ref : undefined;
+  if (!declaration || AstUtils.getDocument(declaration) !== document) return [];
+  const marks = [
+    range,
+    ...(document.diagnostics ?? []).flatMap((one) => (one.code === HIDDEN_METRIC ? one.range : [])),
+  ];
+  const uses = nodesIn(document.parseResult.value)
+    .filter(ast.isNameReference)
+    .filter(({ target }) => target?.ref === declaration);
+  const lineOf = (use: AstNode): AstNode | undefined =>
+    AstUtils.getContainerOfType(use, (around): around is AstNode => ast.isExperiment(around.$container));
+  const markedLines = new Set(uses.filter((use) => marks.some((mark) => isAt(use, mark))).map(lineOf));
+  const kept = uses.filter((use) => markedLines.has(lineOf(use)) && resultAround(use));
+  const renamed = referencesTo(declaration).filter((place) => !kept.some((use) => isAt(use, place)));
+  const own = GrammarUtils.findNodeForProperty(declaration.$cstNode, 'name');
+  const name = freeName(otherName(declaration.name), document.textDocument.getText());
+  const edits = [...(own ? [own.range] : []), ...renamed].map((place) => TextEdit.replace(place, name));
+  return [{ title: `Rename the declaration to \`${name}\`, and read the metric here`, edits }];
 }
 
 function referencesTo(target: AstNode): Range[] {

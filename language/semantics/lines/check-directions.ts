@@ -41,7 +41,7 @@ export function checkDirections(
 
 /** The argument of a fold, without the selections of points and the means around it. */
 function foldedValue(call: ast.Call): ast.Expression | undefined {
-  let value: ast.Expression | undefined = call.args.find(({ name }) => name !== 'over')?.value;
+  let value: ast.Expression | undefined = call.args.find(({ name }) => name !== 'over' && name !== 'where')?.value;
   while ((ast.isIndex(value) && !isItem(value)) || (ast.isGroup(value) && value.items.length === 1))
     value = ast.isIndex(value) ? value.target : value.items[0];
   return ast.isCall(value) && foldOfCall(value)?.name === 'mean' ? foldedValue(value) : value;

@@ -2,8 +2,8 @@
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Claim } from '../../../runtime/api/plan.ts';
 import * as ast from '../../generated/ast.ts';
-import { type Context, constantOf, type Elaborated, sourceText } from '../context.ts';
-import { replaceBy, simpleError, warning } from '../issues.ts';
+import type { Context, Elaborated } from '../context.ts';
+import { simpleError } from '../issues.ts';
 import { isNumber } from '../types.ts';
 import { canonicalText } from '../values/canonical-text.ts';
 import { conform, elaborate, elaborateInPlace, isPureNumber, literal } from '../values/elaborate-expression.ts';
@@ -40,12 +40,6 @@ function bounded(node: ast.Expect, condition: Expr, tolerance: Elaborated, conte
     return undefined;
   }
   const isShare = isPureNumber(tolerance.type);
-  if (isShare && ast.isNumberLiteral(node.tolerance) && Number(constantOf(tolerance.expr)) > 1) {
-    const text = sourceText(node.tolerance);
-    const message = `a tolerance without a unit is a fraction, so \`${text}\` allows a deviation of ${100 * Number(constantOf(tolerance.expr))} %`;
-    const issue = warning('expect/tolerance', message, `write \`${text}%\``);
-    context.report({ ...issue, fixes: [replaceBy(`${text}%`)], spot: { node: node.tolerance } });
-  }
   const limit = isShare
     ? tolerance
     : conform(node.tolerance, tolerance, { type: left.type, what: '`within`' }, context);
@@ -70,6 +64,6 @@ function relativeDeviation(equation: Equation): Expr {
 const absolute = (value: Expr): Expr => ({ op: 'call', fn: 'abs', args: [value] });
 const combine = (operator: '-' | '*' | '/', left: Expr, right: Expr): Expr => ({ op: 'binary', operator, left, right });
 
-function withoutBrackets(node: ast.Expression): ast.Expression {
+export function withoutBrackets(node: ast.Expression): ast.Expression {
   return ast.isGroup(node) && node.items.length === 1 ? withoutBrackets(node.items[0]) : node;
 }

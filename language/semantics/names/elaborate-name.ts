@@ -356,6 +356,7 @@ export function elaborateIndex(node: ast.Index, context: Context): Elaborated {
     else whole = false;
   }
   if (!whole || !read) return { type: target.type, expr: undefined };
+  if (target.expr) context.operandOf?.set(node, target.expr);
   const expr: Expr = during && axes.size === 0 ? read : { op: 'at', target: read, axes: Object.fromEntries(axes) };
   return { type: target.type, expr };
 }

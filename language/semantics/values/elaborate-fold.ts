@@ -4,6 +4,7 @@ import { AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import { STEP_FOLDS } from '../../../runtime/api/run.ts';
 import { type FoldInfo, paramsOfFold } from '../../../runtime/base/expr/folds.ts';
+import { namesIn } from '../../../runtime/base/expr/walk.ts';
 import { withDirection } from '../../../runtime/base/expr/with-direction.ts';
 import * as ast from '../../generated/ast.ts';
 import { elaborateListCall } from '../bodies/list-operations.ts';
@@ -13,9 +14,11 @@ import { checkConstantArguments } from '../functions/check-constant-arguments.ts
 import { listOverloadOf, resolveCall } from '../functions/lookup.ts';
 import { usageOf } from '../functions/param-types.ts';
 import type { OverloadOf } from '../functions/table.ts';
+import { withColumns } from '../functions/tabulate.ts';
 import { simpleError, unknownName } from '../issues.ts';
 import { itemsOfOver, namedAxis } from '../lines/named-axis.ts';
 import { referredName } from '../names/referred-name.ts';
+import { metricNamed } from '../operations/metrics-of.ts';
 import { BOOLEAN, describeType, isNumber, PURE_NUMBER, UNKNOWN, unitOfType } from '../types.ts';
 import { addWatch } from './add-watch.ts';
 import { elaborate, elaborateAs, isDefined } from './elaborate-expression.ts';
@@ -56,7 +59,8 @@ export function elaborateFold(
     context.report({ ...issue, spot: { node: unknown, property: 'name' } });
     return BROKEN;
   }
-  const [figure, ...rest] = node.args.filter((argument) => argument !== over);
+  const filter = node.args.find(({ name }) => name === 'where');
+  const [figure, ...rest] = node.args.filter((argument) => argument !== over && argument !== filter);
   const { extraParams = [] } = fold;
   const expected = 1 + extraParams.length;
   if (
@@ -68,12 +72,14 @@ export function elaborateFold(
       fold.name,
       paramsOfFold(fold).filter(({ optional }) => !optional),
     );
-    const message = `\`${fold.name}\` takes ${expected} ${expected === 1 ? 'value' : 'values'}, found ${node.args.length - (over ? 1 : 0)}`;
+    const message = `\`${fold.name}\` takes ${expected} ${expected === 1 ? 'value' : 'values'}, found ${node.args.length - (over ? 1 : 0) - (filter ? 1 : 0)}`;
     context.report({ ...simpleError('argument/count', message, `\`${usage}\``), spot: { node } });
     return BROKEN;
   }
   const items = itemsOfOver(node);
   if (over && items.length > 1 && !canPool(over, items, fold, figure, context)) return BROKEN;
+  const where = filter && elaborateFilter(filter, items, context);
+  if (filter && !where) return BROKEN;
   if (items.some(isStepOfRun)) return elaborateOverSteps(node, fold, figure, context);
   const target = first ?? elaborate(figure.value, context);
   const args = rest.map((argument, index) =>
@@ -94,7 +100,32 @@ export function elaborateFold(
     context.report({ ...simpleError('argument/missing', message, hint), spot: { node: node.callee } });
     return BROKEN;
   }
-  return result(node, fold, figure, target, args, axes, context);
+  const found = result(node, fold, figure, target, args, axes, context);
+  if (found.expr?.op !== 'fold' || fold.over === 'nothing') return found;
+  context.operandOf?.set(node, found.expr.target);
+  return where ? { ...found, expr: { ...found.expr, where } } : found;
+}
+
+/** `where: size >= 10 MB` reads only axes, so that all seeds, and both ends of a range, have the same points. */
+function elaborateFilter(filter: ast.Argument, axes: readonly ast.Expression[], context: Context): Expr | undefined {
+  const refuse = (code: string, message: string, hint: string): undefined => {
+    context.report({ ...simpleError(code, message, hint), spot: { node: filter } });
+  };
+  if (axes.length === 0 || axes.some(isStepOfRun))
+    return refuse(
+      'type/mismatch',
+      '`where:` selects points along an axis, not seeds or steps',
+      'remove it, or name an axis with `over:`',
+    );
+  const { expr } = elaborateAs(filter.value, { type: BOOLEAN, what: '`where`' }, context);
+  if (!expr) return undefined;
+  const isResult = (name: string): boolean =>
+    [context.watches, context.computed, context.linkMetrics].some((metrics) => metrics?.has(name)) ||
+    metricNamed(filter, name, context.catalog) !== undefined;
+  const metric = [...namesIn(withColumns(expr, filter, context))].find(isResult);
+  if (metric === undefined) return expr;
+  const hint = `select the points by their axes, such as \`${sourceText(axes[0])}\``;
+  return refuse('name/not-yet', `\`where:\` cannot read the result \`${metric}\``, hint);
 }
 
 /** Reports a list of axes that the fold cannot take. */
@@ -173,6 +204,7 @@ function elaborateOverSteps(node: ast.Call, info: FoldInfo, figure: ast.Argument
   }
   const target = elaborate(figure.value, { ...context, phase: 'step' });
   if (!foldsNumbers(info, figure, target, context) || !target.expr) return BROKEN;
+  context.operandOf?.set(node, target.expr);
   const type = info.gives === 'axis' ? PURE_NUMBER : target.type;
   return { type, expr: addWatch(node, { condition: target.expr, fold, unit: unitOfType(type) }, context) };
 }

@@ -27,6 +27,8 @@ export interface Scope {
   selecting?(): Scope;
   /** The values for a fold over axes, or over the repeats (`null`). Never empty. Absent if there are no results. */
   members?(over: FoldExpr['over']): readonly FoldMember[];
+  /** Is told the members that a fold has combined, and those that it has skipped because their runs are incomplete. */
+  readonly onFold?: (fold: FoldExpr, used: readonly FoldMember[], skipped: readonly FoldMember[]) => void;
   /** Number of list items that may still be created. Nested comprehensions share it. */
   readonly budget?: { left: number };
 }
@@ -35,6 +37,8 @@ export interface FoldMember {
   readonly scope: Scope;
   /** The value of the axis, a list with the values of several axes, or the index of the repeat. */
   readonly place: Value;
+  /** Its index in the grid. */
+  readonly point: number;
 }
 
 export { EvaluationError };
@@ -132,15 +136,33 @@ export function axesAtPlace(fold: FoldExpr, place: Value): Readonly<Record<strin
   return Object.fromEntries(axesOfFold(fold).map((axis, i) => [axis, values[i]]));
 }
 
+/** The members of a fold that meet its `where:`. Empty if the scope has no results. */
+export function membersOf({ over, where }: FoldExpr, scope: Scope): readonly FoldMember[] {
+  const all = scope.members?.(over) ?? [];
+  return where ? all.filter((member) => asBoolean(evaluate(where, member.scope), 'where')) : all;
+}
+
 function evaluateFold(expr: FoldExpr, scope: Scope): number {
   const { fn, over, args } = expr;
   const fold = FOLDS.find(({ name }) => name === fn);
   if (!fold) throw new EvaluationError(`there is no aggregate function \`${fn}\``);
   if (over === null && fold.over !== 'both')
     throw new EvaluationError(`\`${fn}\` needs an axis to aggregate over, found none`);
-  const members = scope.members?.(over);
-  if (!members) throw new EvaluationError(`\`${fn}\` aggregates results of the run, which are not available here`);
+  if (!scope.members)
+    throw new EvaluationError(`\`${fn}\` aggregates results of the run, which are not available here`);
+  const members = membersOf(expr, scope);
+  if (members.length === 0) throw new EvaluationError(`no point meets the condition after \`where:\` in \`${fn}\``);
   const valued = valuesOfMembers(members, expr);
+  if (fold.needsSeveral && expr.where && valued.length === 1)
+    throw new EvaluationError(`\`${fn}\` needs several points, but only one meets the condition after \`where:\``);
+  if (scope.onFold) {
+    const used = new Set(valued.map(({ member }) => member));
+    scope.onFold(
+      expr,
+      [...used],
+      members.filter((member) => !used.has(member)),
+    );
+  }
   const values = valued.map(({ value }) => value);
   if (values.some(Number.isNaN)) throw new EvaluationError(`\`${fn}\` needs numbers, found one that is undefined`);
   const places = fold.gives === 'axis' || fold.needsPlaces ? valued.map(({ place }) => numericPlace(place, fn)) : [];
@@ -157,11 +179,14 @@ function evaluateFold(expr: FoldExpr, scope: Scope): number {
  * If one member has no value, the fold has none: the mean over the successful runs would be a different metric. The
  * exception is a search for the best value, which a diverged run cannot have.
  */
-export function valuesOfMembers(members: readonly FoldMember[], fold: FoldExpr): { value: number; place: Value }[] {
+export function valuesOfMembers(
+  members: readonly FoldMember[],
+  fold: FoldExpr,
+): { value: number; place: Value; member: FoldMember }[] {
   let skipped: EvaluationError | undefined;
-  const valued = members.flatMap(({ scope, place }) => {
+  const valued = members.flatMap((member) => {
     try {
-      return [{ value: asNumber(evaluate(fold.target, scope), fold.fn), place }];
+      return [{ value: asNumber(evaluate(fold.target, member.scope), fold.fn), place: member.place, member }];
     } catch (error) {
       if (!(error instanceof EvaluationError && error.isSkippedBy(fold))) throw error;
       skipped ??= error;

@@ -191,5 +191,12 @@ export function paramsOfFold({ over, extraParams = [], needsPlaces, gives }: Fol
     { name: 'value', takes: 'quantity', doc: 'A metric, a column, or an expression of them.' },
     ...extraParams,
     { name: 'over', takes: 'axis', isNamedOnly: true, optional, doc },
+    {
+      name: 'where',
+      takes: 'boolean',
+      isNamedOnly: true,
+      optional: true,
+      doc: 'A condition on axes, such as `size >= 10 MB`. Only the points along `over` that meet it are aggregated.',
+    },
   ];
 }

@@ -39,7 +39,7 @@ export function callListFunction(fn: ListFunction, args: readonly Value[]): Valu
 
 /** The scope with additional names. Later changes of the map affect it. */
 export function withNames(scope: Scope, names: ReadonlyMap<string, Value>): Scope {
-  const { members, selecting } = scope;
+  const { members, selecting, onFold } = scope;
   return {
     lookup: (name) => names.get(name) ?? scope.lookup(name),
     at: (axes) => withNames(scope.at(axes), names),
@@ -47,6 +47,7 @@ export function withNames(scope: Scope, names: ReadonlyMap<string, Value>): Scop
     ...(members && {
       members: (over) => members.call(scope, over).map((one) => ({ ...one, scope: withNames(one.scope, names) })),
     }),
+    ...(onFold && { onFold }),
     budget: scope.budget ?? { left: MOST_ITEMS },
   };
 }

@@ -179,17 +179,22 @@ class GridScope implements PointScope {
       return repeatsOf(this.index).map((repeat) => ({
         scope: new GridScope(this.#experiment, this.index, repeat),
         place: repeat,
+        point: this.index,
       }));
     }
     if (typeof over !== 'string') {
       return grid.pointsAlong(this.index, over).map((point) => ({
         scope: new GridScope(this.#experiment, point, this.#repeat),
         place: over.map((axis) => grid.valueAt(point, axis) as Value),
+        point,
       }));
     }
     const values = grid.valuesOf(over);
     if (values.length === 0) throw new EvaluationError(`expected an axis of the experiment, found \`${over}\``);
-    return values.map((place) => ({ scope: this.at({ [over]: place }), place }));
+    return values.map((place) => {
+      const scope = this.at({ [over]: place });
+      return { scope, place, point: scope.index };
+    });
   }
 }
 

@@ -49,7 +49,12 @@ export function mapParts(expr: Expr, replace: PartMapper): Expr {
     case 'if':
       return { ...expr, condition: map(expr.condition), whenTrue: map(expr.whenTrue), whenFalse: map(expr.whenFalse) };
     case 'fold':
-      return { ...expr, target: map(expr.target), args: expr.args.map(map) };
+      return {
+        ...expr,
+        target: map(expr.target),
+        args: expr.args.map(map),
+        ...(expr.where && { where: map(expr.where) }),
+      };
   }
 }
 

@@ -17,8 +17,10 @@ export function freeAxes(expr: Expr, grid: ExperimentGrid, columns: readonly Col
     for (const { part, bound } of scopedPartsOf(e)) ofParts.push(of(part, [...variables, ...bound]));
     const selected = e.op === 'at' ? Object.keys(e.axes) : [];
     const fixed = e.op === 'fold' ? grid.pooledAxes(axesOfFold(e)) : selected.flatMap((axis) => fixedBy(axis, grid));
+    // The `where:` of a fold is its last part. Like the target, it is evaluated at each member.
+    const ofFilter = (e.op === 'fold' && e.where && ofParts.pop()) || [];
     const [ofTarget = [], ...ofOthers] = ofParts;
-    return [...new Set([...ofTarget.filter((axis) => !fixed.includes(axis)), ...ofOthers.flat()])];
+    return [...new Set([...[...ofTarget, ...ofFilter].filter((axis) => !fixed.includes(axis)), ...ofOthers.flat()])];
   };
   const found = new Set(of(normalForm(expr, columns), []));
   return new Set(all.filter((axis) => found.has(axis)));

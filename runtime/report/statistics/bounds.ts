@@ -8,6 +8,7 @@ import {
   EvaluationError,
   evaluate,
   type FoldExpr,
+  membersOf,
   type Scope,
   valuesOf,
 } from '../../base/expr/evaluate.ts';
@@ -187,8 +188,9 @@ function boundsOfFold(expr: FoldExpr, scope: Scope, lowOf: LowOf): Bounds {
 }
 
 /** The members that can affect a fold. The best one has not diverged, unless all have. */
-function contenders({ target, over, selectsBest }: FoldExpr, scope: Scope): readonly Scope[] {
-  const all = (scope.members?.(over) ?? []).map((member) => member.scope);
+function contenders(fold: FoldExpr, scope: Scope): readonly Scope[] {
+  const { target, selectsBest } = fold;
+  const all = membersOf(fold, scope).map((member) => member.scope);
   const kept = all.filter((member) => {
     const missing = valueOrMissing(target, member);
     return typeof missing !== 'object' || !(missing.isAbsent || (selectsBest && missing.isUnreachable));

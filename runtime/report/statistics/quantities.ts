@@ -94,13 +94,18 @@ export function createQuantities(
     const inner = tolerantOfMetrics(mapParts(expr, (part) => annotate(part, loopsIn(expr, loops))));
     if (inner.op === 'fold') {
       const better = inferDirection(inner.target, context, loops) ?? suggestedDirection(inner);
-      return better && inner.fn === BEST_FOLDS[better] ? { ...inner, selectsBest: true } : inner;
+      const fold = inner.where ? { ...inner, where: withTolerance(inner.where) } : inner;
+      return better && fold.fn === BEST_FOLDS[better] ? { ...fold, selectsBest: true } : fold;
     }
     if (inner.op !== 'binary') return inner;
     // An equation such as `steps == 200` says what a run did, and ranks nothing.
-    const isRaw = inner.operator === '==' || (inner.operator === '/' && partsOf(inner).every(readsCost));
+    const isRaw = inner.operator === '==' || (inner.operator === '/' && isRate(inner));
     return isRaw && runsRead(inner) === 'one' ? withRawCosts(inner) : inner;
   }
+
+  /** `bytesSent / steps` is a rate. `(steps - 380) / steps` is not: it has one cost, and changes as the run goes on. */
+  const isRate = (quotient: Expr): boolean =>
+    partsOf(quotient).every(readsCost) && [...namesIn(quotient)].map(withoutRaw).filter(isCost).length > 1;
 
   /** Loops and functions that are not written out can compare a metric under another name. */
   function tolerantOfMetrics(expr: Expr): Expr {

@@ -1,7 +1,7 @@
 /** Finds the tuned settings at which a claim reads its values: from searches, and from folds such as `min(loss, over: lr)`. */
 
 import type { Expr } from '../../api/expr.ts';
-import { axesAtPlace, axesOfFold, EvaluationError, evaluate, valuesOf } from '../../base/expr/evaluate.ts';
+import { axesAtPlace, axesOfFold, EvaluationError, evaluate, membersOf, valuesOf } from '../../base/expr/evaluate.ts';
 import type { PointScope } from '../../base/expr/point-scope.ts';
 import { partsOf } from '../../base/expr/walk.ts';
 import { andList } from '../../base/text/and-list.ts';
@@ -61,7 +61,7 @@ function sidesOf(expr: Expr, scope: PointScope, selected: readonly string[], res
             : placeOfExtreme(expr, scope);
         return sidesOf(target, scope.at(axesAtPlace(expr, best)), [...selected, ...axesOfFold(expr)], results);
       }
-      return (scope.members?.(over) ?? []).flatMap(({ place }) =>
+      return membersOf(expr, scope).flatMap(({ place }) =>
         sidesOf(target, scope.at(axesAtPlace(expr, place)), selected, results),
       );
     }

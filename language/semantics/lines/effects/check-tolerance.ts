@@ -1,0 +1,102 @@
+/** Warns of a tolerance without a unit that may be meant as a difference. It is always relative to the right side. */
+import type { AstNode } from 'langium';
+import type { Expr } from '../../../../runtime/api/expr.ts';
+import type { Claim } from '../../../../runtime/api/plan.ts';
+import { namesIn } from '../../../../runtime/base/expr/walk.ts';
+import * as ast from '../../../generated/ast.ts';
+import { nodesIn } from '../../../syntax/walk-tree.ts';
+import { type Context, constantOf, sourceText } from '../../context.ts';
+import { code, replaceBy, warning } from '../../issues.ts';
+import { picksOf, valueAt } from '../../values/picks.ts';
+import { withoutBrackets } from '../elaborate-claim.ts';
+import type { Dependence } from './dependence.ts';
+
+/** A smaller number, as in `within 1e-9`, only allows for rounding errors. */
+const SMALLEST_AMBIGUOUS = 0.01;
+
+export function checkTolerance(
+  line: ast.Expect,
+  { condition, equation }: Claim,
+  dependence: Dependence,
+  context: Context,
+): void {
+  const { tolerance } = line;
+  const comparison = withoutBrackets(line.condition);
+  const isRelative = condition.op === 'binary' && condition.unit === '%';
+  if (!tolerance || !isRelative || equation?.op !== 'binary' || !ast.isComparison(comparison)) return;
+  const limit = dependence.exprOf(tolerance);
+  if (!limit) return;
+  const text = sourceText(tolerance);
+  const [left, right] = [comparison.left, comparison.right].map(sourceText);
+  const largest = largestValue(limit, dependence);
+  const isOfZero = constantOf(dependence.normalForm(equation.right)) === 0;
+  if (largest === 0 || !(isOfZero || isAmbiguous(tolerance, largest))) return;
+
+  const subtrahend = ast.isArithmetic(comparison.right) || ast.isUnary(comparison.right) ? `(${right})` : right;
+  const difference = `abs(${isOfZero ? left : `${left} - ${subtrahend}`}) <= ${text}`;
+  const withUnit =
+    equation.unit && `${ast.isNumberLiteral(tolerance) ? text : `(${text}) * 1`} ${unitOf(comparison, equation.unit)}`;
+  // Nobody allows 100 % or more, so `within 5` stands for 5 %.
+  const percentage = ast.isNumberLiteral(tolerance) && Number(largest) >= 1 ? `${text}%` : `${percent(largest)}%`;
+  const hasPercentage =
+    !isOfZero &&
+    constantOf(dependence.normalForm(limit)) !== undefined &&
+    (ast.isNumberLiteral(tolerance) || Number(largest) < 1);
+  const amount =
+    largest === undefined
+      ? `${code(text)} times`
+      : `${namesIn(dependence.normalForm(limit)).size > 0 ? 'up to ' : ''}${percent(largest)} % of`;
+  const message = isOfZero
+    ? `this tolerance is relative to ${code(right)}, so it allows no deviation at all`
+    : `a tolerance without a unit is a fraction, so ${code(text)} allows a deviation of ${amount} ${code(right)}`;
+  const absolute = `${code(withUnit ? `within ${withUnit}` : difference)} for an absolute difference`;
+  const hint = isOfZero
+    ? `write ${absolute}`
+    : `write ${hasPercentage ? code(percentage) : 'a percentage'} for a relative tolerance, or ${absolute}`;
+  // A number without a unit has no absolute tolerance, so that fix replaces the equation too.
+  const before = withUnit ? '' : `${sourceText(line.condition)} within `;
+  const fixes = [...(hasPercentage ? [before + percentage] : []), withUnit || difference].map(replaceBy);
+  const spot = withUnit ? { node: tolerance } : { node: line.condition, to: tolerance };
+  context.report({ ...warning('expect/tolerance', message, hint), fixes, spot });
+}
+
+/** Over all points. `undefined` if the tolerance reads results, as `2 * std(loss)` does. */
+function largestValue(limit: Expr, { normalForm, readsResults, varied, columns }: Dependence): number | undefined {
+  if (readsResults(limit)) return undefined;
+  const values = [...picksOf(varied, namesIn(normalForm(limit)))].map((pick) => Number(valueAt(limit, pick, columns)));
+  return Math.max(0, ...values.filter(Number.isFinite));
+}
+
+/** `5%` says that it is relative. `10% * predicted` and `10% * loss` are a part of a value, which is a difference. */
+function isAmbiguous(tolerance: ast.Expression, largest: number | undefined): boolean {
+  if (largest === undefined) return true;
+  if (largest < SMALLEST_AMBIGUOUS) return false;
+  const parts = partsWithDefinitions(tolerance);
+  const isProduct = parts.some((part) => ast.isArithmetic(part) && part.operator === '*');
+  return !parts.some((part) => ast.isQuantity(part) && part.text.endsWith('%')) || (isProduct && largest >= 1);
+}
+
+/** The nodes of an expression, and of the constants, columns and axes that it names. */
+function partsWithDefinitions(root: ast.Expression): readonly AstNode[] {
+  // The set grows while it is read.
+  const parts = new Set(nodesIn(root));
+  for (const part of parts) {
+    const target = ast.isNameReference(part) ? part.target?.ref : undefined;
+    const definition = ast.isAxis(target)
+      ? target.$container
+      : ast.isLetDeclaration(target) || ast.isFnDeclaration(target)
+        ? target
+        : undefined;
+    for (const inner of definition ? nodesIn(definition) : []) parts.add(inner);
+  }
+  return [...parts];
+}
+
+/** Without the rounding error of 100 * 0.07. */
+const percent = (fraction: number | undefined): number => Number((100 * Number(fraction)).toPrecision(12));
+
+/** `ms` for `time == 5 ms`. */
+function unitOf({ left, right }: ast.Comparison, baseUnit: string): string {
+  const quantity = [right, left].find((side): side is ast.Quantity => ast.isQuantity(side));
+  return quantity?.text.replace(/^[\d_.]+([eE][+-]?\d+)?\s*/, '') ?? baseUnit;
+}

@@ -1,0 +1,62 @@
+/** What an expression of results depends on. Reports decide with the same `freeAxes` at which points a claim is judged. */
+import type { Expr } from '../../../../runtime/api/expr.ts';
+import type { Column, Experiment } from '../../../../runtime/api/plan.ts';
+import { createGrid, type ExperimentGrid } from '../../../../runtime/base/expr/grid.ts';
+import { variedAxes } from '../../../../runtime/base/expr/searched-axes.ts';
+import { namesIn } from '../../../../runtime/base/expr/walk.ts';
+import { freeAxes } from '../../../../runtime/report/results/free-axes.ts';
+import type * as ast from '../../../generated/ast.ts';
+import type { Context } from '../../context.ts';
+import { elaborate } from '../../values/elaborate-expression.ts';
+import type { Varied } from '../../values/picks.ts';
+import type { KnownResults } from '../known-results.ts';
+
+/** The code of a part that has no effect. */
+export const NO_EFFECT = 'result/no-effect';
+
+export interface Dependence {
+  /** Without the searched axes, whose values are results. */
+  readonly grid: ExperimentGrid;
+  readonly varied: readonly Varied[];
+  readonly columns: readonly Column[];
+  normalForm(expr: Expr): Expr;
+  /** The axes that no selection or fold has removed. */
+  freeAxes(expr: Expr): ReadonlySet<string>;
+  /** Whether another value of the axis can change the expression, also through an axis that varies together with it. */
+  dependsOn(expr: Expr, axis: string): boolean;
+  /** Also `true` for a searched axis, and for the variable of a loop around the expression. */
+  readsResults(expr: Expr): boolean;
+  /** Elaborates a part of a line again, without its issues. */
+  exprOf(node: ast.Expression): Expr | undefined;
+}
+
+export function createDependence(
+  plan: Pick<Experiment, 'axes' | 'columns'>,
+  { normalForm, varied }: KnownResults,
+  context: Context,
+): Dependence {
+  const { columns } = plan;
+  const grid = createGrid(variedAxes(plan));
+  const freeAxesOf = (expr: Expr): ReadonlySet<string> => freeAxes(expr, grid, columns);
+  // The comparisons of the experiment are checked in the background, so they must stay as they are.
+  const silent: Context = {
+    ...context,
+    phase: 'result',
+    report: () => {},
+    comparisons: undefined,
+    operandOf: undefined,
+  };
+  return {
+    grid,
+    varied,
+    columns,
+    normalForm,
+    freeAxes: freeAxesOf,
+    dependsOn(expr, axis) {
+      const free = freeAxesOf(expr);
+      return grid.companions(axis).some((name) => free.has(name));
+    },
+    readsResults: (expr) => [...namesIn(normalForm(expr))].some((name) => grid.companions(name).length === 0),
+    exprOf: (node) => elaborate(node, silent).expr,
+  };
+}

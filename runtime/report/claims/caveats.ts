@@ -1,0 +1,141 @@
+/** Says where a claim has read less than its text suggests, or something else. An ordinary claim has no caveat. */
+
+import { expressionsOf, isOperation } from '../../api/operations.ts';
+import type { Experiment } from '../../api/plan.ts';
+import { printOnAxis } from '../../base/expr/axis-values.ts';
+import { axesOfFold } from '../../base/expr/evaluate.ts';
+import { namesRead } from '../../base/expr/walk.ts';
+import { differInAmounts } from '../default-charts/coupled-axes.ts';
+import { axisValueAt, type Results } from '../results/results.ts';
+import { withoutRaw } from '../statistics/quantities.ts';
+import type { FoldRead, ReadLog } from './read-log.ts';
+
+export interface Caveat {
+  /** A few words for the end of the `expect` line in an editor. */
+  readonly label: string;
+  readonly sentence: string;
+}
+
+export function caveatsOf(log: ReadLog, results: Results, experiment: Experiment): readonly Caveat[] {
+  const folds = [...log.folds.values()];
+  const found = [
+    ...aboutSteps(log, results, experiment),
+    ...folds.map((read) => aboutPooledAxes(read, results, experiment)),
+    ...folds.map((read) => aboutSkippedRuns(read, results)),
+    ...folds.map((read) => aboutSinglePoint(read, results)),
+    aboutUndecidedPoints(log, results),
+  ].filter((caveat) => caveat !== undefined);
+  // A fold is evaluated for each value of the other axes. The first example of each kind is enough.
+  const firstOfLabel = new Map<string, Caveat>();
+  for (const caveat of found) if (!firstOfLabel.has(caveat.label)) firstOfLabel.set(caveat.label, caveat);
+  return [...firstOfLabel.values()];
+}
+
+/** A fold over the steps of a run sees only the steps of the trace, and none after the run has diverged. */
+function aboutSteps({ names }: ReadLog, results: Results, experiment: Experiment): readonly Caveat[] {
+  const { watches, computed = [], columns, trace } = experiment;
+  // `testLoss[step: argmin(loss, over: step)]` is one metric, whose position comes from a fold.
+  const sources = [
+    ...columns,
+    ...computed,
+    ...watches.map(({ name, condition, at }) => ({
+      name,
+      expr: at ? { op: 'list' as const, items: [condition, at.amount] } : condition,
+    })),
+  ];
+  return [...names].flatMap(([read, points]): Caveat[] => {
+    const behind = namesRead([{ op: 'name', name: withoutRaw(read) }], sources);
+    const watch = watches.find(({ name, fold }) => fold && behind.has(name));
+    if (!watch) return [];
+    const caveats: Caveat[] = [];
+    if (trace && trace.every > 1) {
+      const sentence = `\`${watch.name}\` read only every ${ordinal(trace.every)} step and the last one, because of \`measure trace(every: ${trace.every})\` (\`every: 1\` reads all)`;
+      caveats.push({ label: `every ${ordinal(trace.every)} step`, sentence });
+    }
+    const diverged = [...points].find((point) => results.outcomesAt(point).includes('diverged'));
+    if (diverged !== undefined) {
+      const sentence = `\`${watch.name}\` read only the steps before the run${placeOf(diverged, results)} diverged`;
+      caveats.push({ label: 'until it diverged', sentence });
+    }
+    return caveats;
+  });
+}
+
+/** `2nd`, `10th`, `12th`, `21st` */
+function ordinal(n: number): string {
+  const isTeen = Math.floor(n / 10) % 10 === 1;
+  return `${n}${(!isTeen && ['st', 'nd', 'rd'][(n % 10) - 1]) || 'th'}`;
+}
+
+/**
+ * A fold over one of several coupled axes takes all rows of their line, if its axis identifies them. That is meant in a
+ * scaling rule such as `vary (n, lr) = [(1, 0.1), (2, 0.2)]`. It is a surprise if the rows have different problems or
+ * methods, or form groups, as in `vary (n, lr) = [(1, 0.1), (1, 0.2), (8, 0.4), (8, 0.8)]`.
+ */
+function aboutPooledAxes(
+  { fold, used, skipped }: FoldRead,
+  results: Results,
+  { run, columns }: Experiment,
+): Caveat | undefined {
+  const { grid } = results;
+  const named = axesOfFold(fold);
+  const others = grid.pooledAxes(named).filter((axis) => !named.includes(axis));
+  if (others.length === 0) return undefined;
+  const ofRun = namesRead(expressionsOf(run), columns);
+  const isNumeric = (axis: string): boolean => typeof grid.valueAt(used[0], axis) === 'number';
+  // `over: method` goes through the rows by their names, whatever settings each has.
+  if (!named.every((axis) => isNumeric(axis) && ofRun.has(axis))) return undefined;
+  const ofProblem = namesRead(isOperation('train', run) ? [run.problem] : [], columns);
+  const namesProblem = named.some((axis) => ofProblem.has(axis));
+  const points = [...used, ...skipped];
+  const nRows = new Set(points.map(grid.keyBy(grid.companions(others[0])))).size;
+  for (const axis of grid.axes.filter(({ name }) => others.includes(name) && ofRun.has(name))) {
+    const { name } = axis;
+    const values = [...new Set(points.map((point) => axisValueAt(grid, point, name)))];
+    const isOfProblem = ofProblem.has(name) && !namesProblem;
+    const differsInKind = !differInAmounts(grid.valuesOf(name));
+    if (values.length === 1 || !(isOfProblem || differsInKind || values.length < nRows)) continue;
+    const [first, second] = values.map((value) => printOnAxis(value, axis));
+    const listed = `${name} = ${first}${values.length > 2 ? `, ${second} and ${values.length - 2} more` : ` and ${second}`}`;
+    const what = isOfProblem ? `points of ${values.length} problems (${listed})` : `the points with ${listed}`;
+    const advice = `add \`where: ${name} == ${first}\` to the call for one of them`;
+    const sentence = `\`${fold.fn}\` over \`${named.join('`, `')}\` pooled ${what}, because these axes vary together (${advice})`;
+    return { label: `pooled over ${name}`, sentence };
+  }
+  return undefined;
+}
+
+/** A run without a value cannot be the best one. But it may well be the worst, which `argmax(steps, over: lr)` asks for. */
+function aboutSkippedRuns({ fold, skipped }: FoldRead, results: Results): Caveat | undefined {
+  if (skipped.length === 0 || fold.selectsBest) return undefined;
+  const better = results.quantities.directionOf(fold.target);
+  if (better && fold.fn === (better === 'lower' ? 'argmin' : 'argmax')) return undefined;
+  const sentence = `\`${fold.fn}\` left out ${describePoints(skipped, results)}, where a run diverged or missed its target`;
+  return { label: 'without incomplete runs', sentence };
+}
+
+/** The checker reports an axis with one value. Here, the axis has several, but the fold has reached only one. */
+function aboutSinglePoint({ fold, used, skipped }: FoldRead, results: Results): Caveat | undefined {
+  const hasSeveral = axesOfFold(fold).some((axis) => results.grid.valuesOf(axis).length > 1);
+  if (used.length + skipped.length > 1 || !hasSeveral) return undefined;
+  return { label: `${fold.fn} of one point`, sentence: `\`${fold.fn}\` read only ${describePoints(used, results)}` };
+}
+
+function aboutUndecidedPoints({ undecidedPoints }: ReadLog, results: Results): Caveat | undefined {
+  // A diverged run has an infinite cost, so it is no surprise that `where steps < 100` leaves it out.
+  const missed = [...undecidedPoints].filter((point) => !results.outcomesAt(point).includes('diverged'));
+  if (missed.length === 0) return undefined;
+  const sentence = `\`where\` left out ${describePoints(missed, results)}, whose cost is unknown because a run missed its target`;
+  return { label: 'without missed runs', sentence };
+}
+
+/** `the point lr = 0.01`, or `3 points such as lr = 0.01`. */
+function describePoints(points: readonly number[], results: Results): string {
+  const first = results.describePoint(points[0]);
+  return points.length > 1 ? `${points.length} points such as ${first}` : `the point ${first}`.trim();
+}
+
+function placeOf(point: number, results: Results): string {
+  const axes = results.describePoint(point);
+  return axes && ` at ${axes}`;
+}
