@@ -31,12 +31,15 @@ export function whySkipped(
   const reduced = [...thinnedAxes, ...setAxes];
   const absent = reduced.length > 0 ? absentAxis(claim, experiment, reduced) : undefined;
   if (absent !== undefined) return `it reads a value of \`${absent}\` that was skipped`;
-  return isReached(claim, experiment) ? undefined : 'no point satisfies its `where`';
+  const filters = everythingRead(rootsOf(claim), experiment.columns).flatMap(
+    (part) => (part.op === 'fold' && part.where) || [],
+  );
+  const conditions = [...(claim.where ? [claim.where] : []), ...filters];
+  return conditions.every((where) => isReached(where, experiment)) ? undefined : 'no point satisfies its `where`';
 }
 
 /** Also `true` if `where` depends on metrics, which are unknown before the run. */
-function isReached({ where }: Claim, experiment: Experiment): boolean {
-  if (!where) return true;
+function isReached(where: Expr, experiment: Experiment): boolean {
   const { grid, scopeAt } = beforeRun(experiment);
   const tolerant = withTolerance(where);
   for (let point = 0; point < grid.nPoints; point++) {

@@ -97,7 +97,8 @@ function localTarget(node: ast.Expression, locals: readonly AstNode[]): Target |
   const line = ancestors(node).find(({ $container }) => ast.isBlock($container));
   const isKnownAbove = (local: AstNode) =>
     ancestors(local).includes(node) || !ancestors(local).includes(line as AstNode);
-  if (!line || !locals.every(isKnownAbove)) return undefined;
+  // The condition of `while` is evaluated again before each pass, and a line above the loop only once.
+  if (!line || ast.isWhile(line) || !locals.every(isKnownAbove)) return undefined;
   return { keyword: 'let', what: 'a line of the body', user: line, place: 'body', stem: stemOf(node) };
 }
 

@@ -1,12 +1,18 @@
 /** Says where a claim has read less than its text suggests, or something else. An ordinary claim has no caveat. */
 
-import { expressionsOf, isOperation } from '../../api/operations.ts';
+import type { Expr } from '../../api/expr.ts';
+import { expressionsOf, isOperation, stopConditionOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
+import { exceeds } from '../../api/progress.ts';
 import { printOnAxis } from '../../base/expr/axis-values.ts';
+import { parseCurveValueName } from '../../base/expr/curve-value.ts';
 import { axesOfFold } from '../../base/expr/evaluate.ts';
+import { exprOfValue } from '../../base/expr/expr-of-value.ts';
 import { namesRead } from '../../base/expr/walk.ts';
+import { formatProgress } from '../../base/units/format-progress.ts';
 import { differInAmounts } from '../default-charts/coupled-axes.ts';
 import { axisValueAt, type Results } from '../results/results.ts';
+import { valueOrMissing } from '../statistics/bounds.ts';
 import { withoutRaw } from '../statistics/quantities.ts';
 import type { FoldRead, ReadLog } from './read-log.ts';
 
@@ -20,6 +26,7 @@ export function caveatsOf(log: ReadLog, results: Results, experiment: Experiment
   const folds = [...log.folds.values()];
   const found = [
     ...aboutSteps(log, results, experiment),
+    aboutEndedRuns(log, results, experiment),
     ...folds.map((read) => aboutPooledAxes(read, results, experiment)),
     ...folds.map((read) => aboutSkippedRuns(read, results)),
     ...folds.map((read) => aboutSinglePoint(read, results)),
@@ -59,6 +66,32 @@ function aboutSteps({ names }: ReadLog, results: Results, experiment: Experiment
     }
     return caveats;
   });
+}
+
+/** A run that has reached its target keeps its last values, so `loss[step: 100]` can be the loss at step 63. */
+function aboutEndedRuns({ names }: ReadLog, results: Results, { watches, run }: Experiment): Caveat | undefined {
+  if (!stopConditionOf(run)) return undefined;
+  for (const [read, points] of names) {
+    const name = withoutRaw(read);
+    const onCurve = parseCurveValueName(name);
+    const at = onCurve
+      ? { axis: onCurve.axis, amount: exprOfValue(onCurve.amount) }
+      : watches.find((watch) => watch.name === name)?.at;
+    if (!at) continue;
+    const used: Expr = { op: 'name', name: at.axis === 'step' ? 'steps' : at.axis };
+    for (const point of points) {
+      for (const repeat of results.repeatsOf(point)) {
+        const scope = results.scopeAtEnd(point, repeat);
+        const [amount, end] = [at.amount, used].map((expr) => Number(valueOrMissing(expr, scope)));
+        const record = results.finished[point * results.nRepeats + repeat];
+        if (!record || results.outcomeOf(record) !== 'reached' || !exceeds(amount, end)) continue;
+        const [asked, last] = [amount, end].map((one) => formatProgress({ axis: at.axis, amount: one }));
+        const sentence = `a run${placeOf(point, results)} reached its target after ${last}, so its value after ${asked} is its last one`;
+        return { label: 'after the run ended', sentence };
+      }
+    }
+  }
+  return undefined;
 }
 
 /** `2nd`, `10th`, `12th`, `21st` */
@@ -114,10 +147,9 @@ function aboutSkippedRuns({ fold, skipped }: FoldRead, results: Results): Caveat
   return { label: 'without incomplete runs', sentence };
 }
 
-/** The checker reports an axis with one value. Here, the axis has several, but the fold has reached only one. */
+/** Coupled axes, `where:` and `--set` can each leave a fold with one point, whose value it then returns. */
 function aboutSinglePoint({ fold, used, skipped }: FoldRead, results: Results): Caveat | undefined {
-  const hasSeveral = axesOfFold(fold).some((axis) => results.grid.valuesOf(axis).length > 1);
-  if (used.length + skipped.length > 1 || !hasSeveral) return undefined;
+  if (used.length + skipped.length > 1) return undefined;
   return { label: `${fold.fn} of one point`, sentence: `\`${fold.fn}\` read only ${describePoints(used, results)}` };
 }
 

@@ -9,7 +9,7 @@ import type { Context } from '../../context.ts';
 import type { KnownResults } from '../known-results.ts';
 import { checkFolds } from './check-folds.ts';
 import { checkHiddenMetrics } from './check-hidden-metrics.ts';
-import { checkSelections } from './check-selections.ts';
+import { checkLoops, checkSelections } from './check-selections.ts';
 import { checkTolerance } from './check-tolerance.ts';
 import { checkWhere } from './check-where.ts';
 import { createDependence } from './dependence.ts';
@@ -27,6 +27,7 @@ export function checkEffects(
   // `steps[lr: 0.1]` on a constant is one mistake, and the hidden metric is its cause.
   const explained = checkHiddenMetrics(node, plan, dependence, context);
   checkSelections(explained, dependence, context);
+  checkLoops(node, dependence, context);
   checkFolds(node, plan, explained, dependence, context);
   for (const { node: line, claim } of claims) {
     if (!claim) continue;

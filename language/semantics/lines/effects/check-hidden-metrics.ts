@@ -141,6 +141,7 @@ function meansMetric(
   if (isBare && !isInWhere && !ast.isLetDeclaration(line) && (!readsResults || ast.isList(whole))) return true;
   // After `for steps steps`, the constant and the metric are equal.
   if (isLength(declaration, experiment, dependence, node)) return false;
+  if (!readsResults && !isInWhere && !ast.isLetDeclaration(line)) return true;
   // A constant that no run reads was declared for formulas such as this one.
   const isOfRuns = experiment.$container.declarations
     .filter(ast.isExperiment)

@@ -32,10 +32,10 @@ export function checkTolerance(
   const isOfZero = constantOf(dependence.normalForm(equation.right)) === 0;
   if (largest === 0 || !(isOfZero || isAmbiguous(tolerance, largest))) return;
 
-  const subtrahend = ast.isArithmetic(comparison.right) || ast.isUnary(comparison.right) ? `(${right})` : right;
-  const difference = `abs(${isOfZero ? left : `${left} - ${subtrahend}`}) <= ${text}`;
+  const difference = `abs(${isOfZero ? left : `${left} - ${grouped(comparison.right)}`}) <= ${text}`;
   const withUnit =
-    equation.unit && `${ast.isNumberLiteral(tolerance) ? text : `(${text}) * 1`} ${unitOf(comparison, equation.unit)}`;
+    equation.unit &&
+    `${ast.isNumberLiteral(tolerance) ? text : `${grouped(tolerance)} * 1`} ${unitOf(comparison, equation.unit)}`;
   // Nobody allows 100 % or more, so `within 5` stands for 5 %.
   const percentage = ast.isNumberLiteral(tolerance) && Number(largest) >= 1 ? `${text}%` : `${percent(largest)}%`;
   const hasPercentage =
@@ -91,6 +91,9 @@ function partsWithDefinitions(root: ast.Expression): readonly AstNode[] {
   }
   return [...parts];
 }
+
+const grouped = (node: ast.Expression): string =>
+  ast.isArithmetic(node) || ast.isUnary(node) || ast.isConditional(node) ? `(${sourceText(node)})` : sourceText(node);
 
 /** Without the rounding error of 100 * 0.07. */
 const percent = (fraction: number | undefined): number => Number((100 * Number(fraction)).toPrecision(12));

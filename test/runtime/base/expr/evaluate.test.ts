@@ -55,7 +55,7 @@ describe('evaluate', () => {
 
   it('evaluates functions over an axis with the values of the scope', () => {
     const members = (over: string | null) =>
-      [30, 10, 20].map((y, i) => ({ scope: scopeOf({ y }), place: over === null ? i : 100 + i }));
+      [30, 10, 20].map((y, i) => ({ scope: scopeOf({ y }), place: over === null ? i : 100 + i, point: i }));
     const scope: Scope = { ...scopeOf({}), members };
     const fold = (fn: string, over: string | null, ...args: readonly Expr[]): Expr => ({
       op: 'fold',
