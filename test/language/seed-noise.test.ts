@@ -58,6 +58,7 @@ describe('a comparison over seeds', () => {
         expect loss < 1 significantly
         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ expect/significance
         expect median(loss) < 1 significantly
+               ^^^^^^^^^^^^ warning result/no-effect
                                 ^^^^^^^^^^^^^ expect/significance
         expect loss == 1 significantly
                          ^^^^^^^^^^^^^ expect/significance

@@ -109,6 +109,12 @@ describe('extract', () => {
     assert.deepEqual((await documentOf(step.after)).diagnostics, []);
   });
 
+  it('leaves the condition of `while` in place, because a line above the loop would be evaluated only once', async () => {
+    const text =
+      'fn root(a: real) {\n  let r = a\n  while [[r * r - a]] > 1e-9 { r = (r + a / r) / 2 }\n  return r\n}\n';
+    assert.deepEqual(await offered(text), []);
+  });
+
   it('extracts a constant from a body if it uses nothing of the body, and a whole list', async () => {
     const text = 'topology t {\n  node r[2]\n  link r[0] <-> r[1] (bandwidth: [[2 * 8 GB/s]])\n}\n';
     assert.match((await offered(text))[0].after, /^let bandwidth2 = 2 \* 8 GB\/s\n\ntopology t \{/);

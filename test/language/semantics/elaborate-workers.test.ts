@@ -17,6 +17,7 @@ describe('workers and networks of a training run', () => {
         train quadratic(2, 1) with sgd(lr: 0.1) across workers(n, corrupted: 25%, attack: signFlip, aggregator: rule) for 10 steps
         vary n = [8, 16]
         vary rule = [median]
+        repeat 2
         expect mean(loss) < 1
       }
       experiment c {

@@ -41,6 +41,7 @@ describe('the parameters of built-in functions', () => {
       }
       experiment e {
         train quadratic([1]) with m for 5 steps
+        repeat 2
         expect quantile(loss, 90) < 1
                               ^^ warning argument/range
       }
@@ -59,12 +60,14 @@ describe('the parameters of built-in functions', () => {
       experiment a {
         train quadratic([1]) with m(if i < 2 then rate(i) else 0.1, i) for 5 steps
         vary i = 0 .. 2
+        repeat 2
         expect quantile(loss, i) < 1 where i < 2
       }
       experiment b {
         train quadratic([1]) with sgd(rate(i)) for 5 steps
                                   ^^^^^^^^^^^^ warning argument/range found 2 (at i = 2)
         vary i = 0 .. 2
+        repeat 2
         expect quantile(loss, i) < 1
                ^^^^^^^^^^^^^^^^^^^^^ warning argument/range
       }

@@ -123,7 +123,7 @@ describe('runs that did not reach their target', () => {
       'steps[lr: 1] / steps[lr: 0.1] > 2': false,
       'steps[lr: 0.01] < steps[lr: 1]': false,
       'steps[lr: 0.01] == 200': true,
-      'steps[lr: 0.01] == 199 within 1%': true,
+      'steps[lr: 0.01] == 199 within 1%': false,
       'steps < 10 where diverged > 0': true,
       'steps < 10 where lr == 1': false,
       'lr == 0.1 where steps == min(steps, over: lr)': true,

@@ -14,6 +14,7 @@ import { nodesIn } from '../../../syntax/walk-tree.ts';
 import { type Context, type SpottedIssue, sourceText } from '../../context.ts';
 import { code, warning } from '../../issues.ts';
 import { spanOf } from '../../span.ts';
+import { canonicalText } from '../../values/canonical-text.ts';
 import { foldOfCall } from '../../values/elaborate-fold.ts';
 import { conjunctsOf } from '../check-claims.ts';
 import { itemsOfOver } from '../named-axis.ts';
@@ -38,7 +39,11 @@ export function checkWhere(line: ast.Expect, claim: Claim, dependence: Dependenc
   const folded = new Set(
     conjunctsOf(dependence.normalForm(claim.condition)).flatMap((part) => foldedAxes(part, dependence)),
   );
-  const misplaced = conditions.filter(({ axes }) => axes.some((axis) => folded.has(axis)));
+  const isRepeated = (condition: Condition): boolean => {
+    const folds = callsIn(line.condition).filter((call) => poolsAxisOf(condition, call, folded, dependence));
+    return folds.length > 0 && folds.every((call) => hasFilter(call, condition));
+  };
+  const misplaced = conditions.filter((one) => one.axes.some((axis) => folded.has(axis)) && !isRepeated(one));
   if (misplaced.length > 0) {
     context.report(besideFold(line, claim, conditions, misplaced, folded, dependence));
     return;
@@ -51,7 +56,7 @@ export function checkWhere(line: ast.Expect, claim: Claim, dependence: Dependenc
     const { node, axes } = condition;
     if (axes.length === 0 || isEffective(condition) || axes.some((axis) => linked.has(axis))) continue;
     const isSelected = dependence.readsResults(claim.condition);
-    const reason = isSelected ? `selects its own value of ${code(axes[0])}` : `does not depend on ${code(axes[0])}`;
+    const reason = isSelected ? `selects its own values of ${code(axes[0])}` : `does not depend on ${code(axes[0])}`;
     const hint = isSelected
       ? `remove this condition, or remove the selection of ${code(axes[0])} to judge the points that meet it`
       : 'remove this condition';
@@ -74,6 +79,17 @@ function foldedAxes(normal: Expr, { grid, freeAxes }: Dependence): readonly stri
     .filter((axis) => !free.has(axis));
 }
 
+function poolsAxisOf({ axes }: Condition, call: ast.Call, folded: ReadonlySet<string>, { grid }: Dependence): boolean {
+  const pooled = foldOfCall(call) ? grid.pooledAxes(itemsOfOver(call).map(sourceText)) : [];
+  return axes.some((axis) => folded.has(axis) && pooled.includes(axis));
+}
+
+/** Whether the `where:` of the call has the condition already. */
+function hasFilter(call: ast.Call, { node }: Condition): boolean {
+  const filter = call.args.find(({ name }) => name === 'where')?.value;
+  return filter !== undefined && writtenConjuncts(filter).some((part) => canonicalText(part) === canonicalText(node));
+}
+
 /** The fix moves the conditions into the folds: `slope(time, over: size, where: size >= 10 MB) < 0.8`. */
 function besideFold(
   line: ast.Expect,
@@ -81,12 +97,10 @@ function besideFold(
   conditions: readonly Condition[],
   misplaced: readonly Condition[],
   folded: ReadonlySet<string>,
-  { grid, freeAxes }: Dependence,
+  dependence: Dependence,
 ): SpottedIssue {
-  const filtersOf = (call: ast.Call): readonly Condition[] => {
-    const pooled = foldOfCall(call) ? grid.pooledAxes(itemsOfOver(call).map(sourceText)) : [];
-    return misplaced.filter(({ axes }) => axes.some((axis) => folded.has(axis) && pooled.includes(axis)));
-  };
+  const filtersOf = (call: ast.Call): readonly Condition[] =>
+    misplaced.filter((one) => poolsAxisOf(one, call, folded, dependence) && !hasFilter(call, one));
   const call = callsIn(line.condition).find((one) => filtersOf(one).length > 0);
   const [{ node, axes }] = call ? filtersOf(call) : misplaced;
   const axis = code(axes.find((one) => folded.has(one)) ?? '');
@@ -96,7 +110,7 @@ function besideFold(
     return { ...warning(NO_EFFECT, message, hint), spot: { node } };
   }
   // A condition stays if the claim is also judged at each value of its axis.
-  const free = freeAxes(claim.condition);
+  const free = dependence.freeAxes(claim.condition);
   const kept = conditions.filter(
     (one) => !misplaced.includes(one) || one.axes.some((name) => folded.has(name) && free.has(name)),
   );
