@@ -10,13 +10,12 @@ import { namesRead } from '../../../../runtime/base/expr/walk.ts';
 import * as ast from '../../../generated/ast.ts';
 import { nodesIn } from '../../../syntax/walk-tree.ts';
 import { type Context, constantOf } from '../../context.ts';
-import { isOperation } from '../../expectation.ts';
 import { code, warning } from '../../issues.ts';
 import { referredName } from '../../names/referred-name.ts';
 import { isCallee } from '../../names/resolve.ts';
-import { metricsOf } from '../../operations/metrics-of.ts';
+import { hideableMetrics } from '../../operations/metrics-of.ts';
 import { withoutBrackets } from '../elaborate-claim.ts';
-import type { Dependence } from './dependence.ts';
+import { type Dependence, partsWithDefinitions } from './dependence.ts';
 
 export const HIDDEN_METRIC = 'name/hides-metric';
 
@@ -32,7 +31,7 @@ export function checkHiddenMetrics(
   dependence: Dependence,
   context: Context,
 ): ReadonlySet<AstNode> {
-  const metrics = new Map(metricsOf(experiment, context.catalog).map((metric) => [metric.name, metric]));
+  const metrics = new Map(hideableMetrics(experiment, context.catalog).map((metric) => [metric.name, metric]));
   const explained = new Set<AstNode>();
   const markedLines = new Set<string>();
   for (const node of nodesIn(experiment).filter(ast.isNameReference)) {
@@ -142,19 +141,23 @@ function meansMetric(
   // After `for steps steps`, the constant and the metric are equal.
   if (isLength(declaration, experiment, dependence, node)) return false;
   if (!readsResults && !isInWhere && !ast.isLetDeclaration(line)) return true;
-  // A constant that no run reads was declared for formulas such as this one.
-  const isOfRuns = experiment.$container.declarations
+  // Beside results, only a budget is in doubt. A constant such as `computeTime` is an ordinary part of a formula.
+  const isBudget = experiment.$container.declarations
     .filter(ast.isExperiment)
-    .some(({ statements }) => statements.filter(isOperation).some((operation) => reads(operation, declaration)));
-  return isOfRuns && (metric.isCumulative === true || !readsResults);
+    .flatMap(({ statements }) => statements.filter(ast.isTrain))
+    .flatMap(({ count, limit }) => count ?? limit ?? [])
+    .some((length) => nodesIn(length).some((part) => refersTo(part, declaration)));
+  return metric.isCumulative === true && (isBudget || isLimit(declaration, experiment));
 }
 
-const reads = (root: AstNode | undefined, declaration: AstNode): boolean =>
-  root !== undefined && nodesIn(root).some((node) => ast.isNameReference(node) && node.target?.ref === declaration);
+const refersTo = (node: AstNode, declaration: AstNode): boolean =>
+  ast.isNameReference(node) && node.target?.ref === declaration;
 
-/** Whether it stands after `within`, so that a run usually ends before it. */
-const isLimit = (declaration: AstNode, { statements }: ast.Experiment): boolean =>
-  reads(statements.find(ast.isTrain)?.limit, declaration);
+/** Whether the limit after `within` is computed from it, so that a run usually ends before it. */
+function isLimit(declaration: AstNode, { statements }: ast.Experiment): boolean {
+  const limit = statements.find(ast.isTrain)?.limit;
+  return limit !== undefined && partsWithDefinitions(limit).some((part) => refersTo(part, declaration));
+}
 
 function isLength(
   { name }: Use['declaration'],

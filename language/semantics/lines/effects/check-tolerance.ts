@@ -1,15 +1,13 @@
 /** Warns of a tolerance without a unit that may be meant as a difference. It is always relative to the right side. */
-import type { AstNode } from 'langium';
 import type { Expr } from '../../../../runtime/api/expr.ts';
 import type { Claim } from '../../../../runtime/api/plan.ts';
 import { namesIn } from '../../../../runtime/base/expr/walk.ts';
 import * as ast from '../../../generated/ast.ts';
-import { nodesIn } from '../../../syntax/walk-tree.ts';
 import { type Context, constantOf, sourceText } from '../../context.ts';
 import { code, replaceBy, warning } from '../../issues.ts';
 import { picksOf, valueAt } from '../../values/picks.ts';
 import { withoutBrackets } from '../elaborate-claim.ts';
-import type { Dependence } from './dependence.ts';
+import { type Dependence, partsWithDefinitions } from './dependence.ts';
 
 /** A smaller number, as in `within 1e-9`, only allows for rounding errors. */
 const SMALLEST_AMBIGUOUS = 0.01;
@@ -74,22 +72,6 @@ function isAmbiguous(tolerance: ast.Expression, largest: number | undefined): bo
   const parts = partsWithDefinitions(tolerance);
   const isProduct = parts.some((part) => ast.isArithmetic(part) && part.operator === '*');
   return !parts.some((part) => ast.isQuantity(part) && part.text.endsWith('%')) || (isProduct && largest >= 1);
-}
-
-/** The nodes of an expression, and of the constants, columns and axes that it names. */
-function partsWithDefinitions(root: ast.Expression): readonly AstNode[] {
-  // The set grows while it is read.
-  const parts = new Set(nodesIn(root));
-  for (const part of parts) {
-    const target = ast.isNameReference(part) ? part.target?.ref : undefined;
-    const definition = ast.isAxis(target)
-      ? target.$container
-      : ast.isLetDeclaration(target) || ast.isFnDeclaration(target)
-        ? target
-        : undefined;
-    for (const inner of definition ? nodesIn(definition) : []) parts.add(inner);
-  }
-  return [...parts];
 }
 
 const grouped = (node: ast.Expression): string =>

@@ -1,11 +1,14 @@
 /** What an expression of results depends on. Reports decide with the same `freeAxes` at which points a claim is judged. */
+
+import type { AstNode } from 'langium';
 import type { Expr } from '../../../../runtime/api/expr.ts';
 import type { Column, Experiment } from '../../../../runtime/api/plan.ts';
 import { createGrid, type ExperimentGrid } from '../../../../runtime/base/expr/grid.ts';
 import { variedAxes } from '../../../../runtime/base/expr/searched-axes.ts';
 import { namesIn } from '../../../../runtime/base/expr/walk.ts';
 import { freeAxes } from '../../../../runtime/report/results/free-axes.ts';
-import type * as ast from '../../../generated/ast.ts';
+import * as ast from '../../../generated/ast.ts';
+import { nodesIn } from '../../../syntax/walk-tree.ts';
 import type { Context } from '../../context.ts';
 import { elaborate } from '../../values/elaborate-expression.ts';
 import type { Varied } from '../../values/picks.ts';
@@ -59,4 +62,20 @@ export function createDependence(
     readsResults: (expr) => [...namesIn(normalForm(expr))].some((name) => grid.companions(name).length === 0),
     exprOf: (node) => elaborate(node, silent).expr,
   };
+}
+
+/** The nodes of an expression, and of the constants, columns and axes that it names. */
+export function partsWithDefinitions(root: ast.Expression): readonly AstNode[] {
+  // The set grows while it is read.
+  const parts = new Set(nodesIn(root));
+  for (const part of parts) {
+    const target = ast.isNameReference(part) ? part.target?.ref : undefined;
+    const definition = ast.isAxis(target)
+      ? target.$container
+      : ast.isLetDeclaration(target) || ast.isFnDeclaration(target)
+        ? target
+        : undefined;
+    for (const inner of definition ? nodesIn(definition) : []) parts.add(inner);
+  }
+  return [...parts];
 }

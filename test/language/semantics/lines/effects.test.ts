@@ -125,6 +125,27 @@ describe('a constant with the name of a metric', () => {
         UNTIL,
       )}`));
 
+  it('is also marked if the limit is computed from it', () =>
+    expectIssues(`
+      let steps = 100
+      let budget = 10 * steps${training(
+        `expect flowTime / steps < 0.07
+                          ^^^^^ warning name/hides-metric`,
+        'until loss <= 1e-6 within budget steps',
+      )}`));
+
+  it('is marked if the metric is only measured on request, but not as an ordinary factor', () =>
+    expectIssues(`
+      let epochs = 5
+      let learningRate = 0.1
+      experiment e {
+        train softmaxRegression(iris, batch: 50) with sgd(learningRate) until loss < 0.9 within epochs epochs
+        let noiseScale = learningRate / 50
+        expect epochs >= 5
+               ^^^^^^ warning name/hides-metric
+      }
+    `));
+
   it('is not marked where it equals the metric', () =>
     expectIssues(`
       let steps = 10${training(
