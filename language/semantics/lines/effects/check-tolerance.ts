@@ -82,6 +82,7 @@ const percent = (fraction: number | undefined): number => Number((100 * Number(f
 
 /** `ms` for `time == 5 ms`. */
 function unitOf({ left, right }: ast.Comparison, baseUnit: string): string {
-  const quantity = [right, left].find((side): side is ast.Quantity => ast.isQuantity(side));
+  const sides: readonly ast.Expression[] = [right, left];
+  const quantity = sides.find(ast.isQuantity);
   return quantity?.text.replace(/^[\d_.]+([eE][+-]?\d+)?\s*/, '') ?? baseUnit;
 }
