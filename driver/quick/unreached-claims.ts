@@ -9,6 +9,7 @@ import { beforeRun } from '../../runtime/base/expr/before-run.ts';
 import { axesOfFold } from '../../runtime/base/expr/evaluate.ts';
 import { createGrid } from '../../runtime/base/expr/grid.ts';
 import { createNormalizer } from '../../runtime/base/expr/normal-form.ts';
+import { withTolerance } from '../../runtime/base/expr/tolerant.ts';
 import { subexpressions } from '../../runtime/base/expr/walk.ts';
 import { assess } from '../../runtime/report/claims/assess.ts';
 import { constant } from './constant.ts';
@@ -30,15 +31,19 @@ export function whySkipped(
   const reduced = [...thinnedAxes, ...setAxes];
   const absent = reduced.length > 0 ? absentAxis(claim, experiment, reduced) : undefined;
   if (absent !== undefined) return `it reads a value of \`${absent}\` that was skipped`;
-  return isReached(claim, experiment) ? undefined : 'no point satisfies its `where`';
+  const filters = everythingRead(rootsOf(claim), experiment.columns).flatMap(
+    (part) => (part.op === 'fold' && part.where) || [],
+  );
+  const conditions = [...(claim.where ? [claim.where] : []), ...filters];
+  return conditions.every((where) => isReached(where, experiment)) ? undefined : 'no point satisfies its `where`';
 }
 
 /** Also `true` if `where` depends on metrics, which are unknown before the run. */
-function isReached({ where }: Claim, experiment: Experiment): boolean {
-  if (!where) return true;
+function isReached(where: Expr, experiment: Experiment): boolean {
   const { grid, scopeAt } = beforeRun(experiment);
+  const tolerant = withTolerance(where);
   for (let point = 0; point < grid.nPoints; point++) {
-    const met = assess(where, scopeAt(point), experiment.columns);
+    const met = assess(tolerant, scopeAt(point), experiment.columns);
     if (!met.known || met.holds) return true;
   }
   return false;
