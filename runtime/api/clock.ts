@@ -117,7 +117,7 @@ export interface Pace {
    * `batches` is its number of samples relative to the batch of the problem; 1 if absent.
    */
   readonly gradient?: (worker: number, step?: number, batches?: number) => number;
-  /** Time in s for a worker to compress what it sends in an all-reduce, if `gradient` does not include it. */
+  /** Time in s for a worker to compress the whole model for a message, if `gradient` does not include it. */
   readonly beforeReduction?: (step: number) => number;
   /** Time in s for a worker to update its iterate after an all-reduce, if `gradient` does not include it. */
   readonly afterReduction?: number;
@@ -160,6 +160,8 @@ export interface MatmulClock extends MatmulTimes {
 export interface Failures {
   /** Time in s from a worker's start to its next failure. Each call draws a new value. */
   readonly until: () => number;
+  /** The mean of `until` in s, if it is known. */
+  readonly meanTime?: number;
   /**
    * For checkpoints: the times in s at which a worker fails, in ascending order. If absent, `until` is drawn for every
    * worker.

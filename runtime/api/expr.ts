@@ -86,6 +86,8 @@ export interface KindExpr {
   readonly label: string;
   /** The text of the call, if its axis has an equal call with another text. It then equals only calls with this text. */
   readonly writtenLabel?: string;
+  /** The parameters with `isInferred` that the call does not write. Plans up to version 0.12.0 lack it. */
+  readonly omitted?: readonly string[];
   readonly args: Readonly<Record<string, Expr>>;
   /**
    * Present if the kind is written in the language. `kind` is then the name of its declaration, which is not in the
@@ -104,6 +106,7 @@ export interface KindValue {
   readonly kind: string;
   readonly label: string;
   readonly writtenLabel?: string;
+  readonly omitted?: readonly string[];
   readonly args: Readonly<Record<string, ParamValue>>;
   readonly body?: Body;
 }

@@ -11,6 +11,8 @@ export interface Traffic {
   readonly nLinkIds?: number;
   /** Present if the run names an algorithm, and its workers are synchronous. */
   collectives?(message: CollectiveMessage): CollectiveTraffic;
+  /** Whether an `overlap` line sends gradients during the backward pass. */
+  readonly hasOverlap?: boolean;
   /** Present if the run names a network. Returns the same function for messages that reach the same bandwidth. */
   direct?(sending: Sending): Paths;
   /** Present if workers can send separate messages to servers. */

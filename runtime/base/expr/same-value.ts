@@ -7,10 +7,13 @@ type Kind = KindValue | BoundKind;
 
 const isKind = (value: unknown): value is Kind => typeof value === 'object' && value !== null && 'label' in value;
 
-type Labels = Pick<Kind, 'label' | 'writtenLabel'>;
+type Labels = Pick<Kind, 'label' | 'writtenLabel' | 'omitted'>;
 
-export const labelsOf = ({ label, writtenLabel }: Labels): Labels =>
-  writtenLabel === undefined ? { label } : { label, writtenLabel };
+/** What a kind keeps of the way in which it was written. */
+export function labelsOf({ label, writtenLabel, omitted }: Labels): Labels {
+  const labels = writtenLabel === undefined ? { label } : { label, writtenLabel };
+  return omitted ? { ...labels, omitted } : labels;
+}
 
 /**
  * Kinds are equal if they have the same content. A name equals only itself, so that two names for one kind stay two points.

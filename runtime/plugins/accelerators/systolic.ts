@@ -51,7 +51,14 @@ that fill and empty the array differently, by up to 64 cycles per matrix multipl
       max: 65_536,
       suggestions: ['1', '16'],
     },
-    samples: { kind: 'count', doc: 'Samples that each array processes per step.', default: 1, min: 1, max: 1_000_000 },
+    samples: {
+      kind: 'count',
+      doc: 'Samples that each array processes per step. As the `accelerator` of `workers`, the arrays share the batch of the problem if this is omitted.',
+      isInferred: true,
+      default: 1,
+      min: 1,
+      max: 1_000_000,
+    },
     clock: {
       kind: 'frequency',
       doc: 'Clock rate; each cell does one multiply-add per cycle.',

@@ -38,7 +38,8 @@ as long in the backward pass, for the gradients of input and parameters. Updatin
     },
     samples: {
       kind: 'count',
-      doc: 'Samples per rank and step (local batch size).',
+      doc: 'Samples per rank and step (local batch size). As the `accelerator` of `workers`, it takes the batch of the problem if this is omitted.',
+      isInferred: true,
       default: 1,
       min: 1,
       max: 1_000_000,

@@ -50,10 +50,8 @@ gradient is compressed before it is added to the momentum.
   check: ({ at, values }) => [...checkPieces(at, values), ...checkNesting(values as Compressors)],
   checkLength: ({ at }, usage) => checkMilestones(at, usage),
   unbiased: ({ values }) => (values as Compressors).every(({ descriptor, values: own }) => descriptor.unbiased(own)),
-  bits: ({ values }, dimension, layers, trained) =>
-    Math.max(
-      ...(values as Compressors).map(({ descriptor, values: own }) => descriptor.bits(own, dimension, layers, trained)),
-    ),
+  bits: ({ values }, ...size) =>
+    Math.max(...(values as Compressors).map(({ descriptor, values: own }) => descriptor.bits(own, ...size))),
   stages: ({ at, values }) =>
     (values as Compressors).map((compressor, i) => ({ from: i === 0 ? 0 : at[i - 1], compressor })),
   onDevice: 'build',

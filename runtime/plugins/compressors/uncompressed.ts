@@ -4,7 +4,7 @@ import { defineCompressor } from '../../api/team.ts';
 export const uncompressed = defineCompressor({
   name: 'uncompressed',
   summary: 'No compression. The default of `workers`.',
-  doc: `The gradient does not change: 32 bits per value. This is the default of \`workers\`; name it in a sweep over compressors to
+  doc: `The gradient does not change: 32 bits per value, or the \`precision\` of a workload in the workers' \`gradient\`. This is the default of \`workers\`; name it in a sweep over compressors to
 include a run without compression.
 
 **Validated** a run with it equals a run without a \`compressor\`.`,
@@ -12,7 +12,7 @@ include a run without compression.
   examples: ['uncompressed'],
   unbiased: () => true,
   addsUp: true,
-  bits: (_values, dimension) => 32 * dimension,
+  bits: (_values, dimension, _layers, _trained, weightBits = 32) => weightBits * dimension,
   onDevice: 'build',
   build: () => ({ state: {}, compress: (gradient, out) => out.set(gradient) }),
 });

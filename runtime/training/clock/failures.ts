@@ -14,6 +14,8 @@ export interface Downtime {
   readonly state: State;
   /** By worker: when it is back, if the others went on without it while it was down. */
   readonly downUntil: Float64Array;
+  /** The time for which workers have been down, summed over their failures. */
+  total(): number;
   /**
    * Returns the delay that failures cause for a worker that computes for `ticks`, from `start` on. They are entered in
    * `log`, which must end with this computation.
@@ -32,10 +34,12 @@ export function createDowntime({ until, restart }: Failures, nWorkers: number): 
   const left = Float64Array.from({ length: nWorkers }, () => ticksOf(until()));
   const downUntil = new Float64Array(nWorkers);
   const down = ticksOf(restart);
+  let nFailures = 0;
 
   return {
     state: { left, downUntil },
     downUntil,
+    total: () => nFailures * down,
     during(worker, ticks, start, log) {
       let late = Math.max(0, downUntil[worker] - start);
       if (late > 0) log?.postpone(worker, start, late);
@@ -44,6 +48,7 @@ export function createDowntime({ until, restart }: Failures, nWorkers: number): 
         if (n > MOST_FAILURES) throw endless(`worker ${worker} fails`, 'while it computes one gradient');
         log?.addFailure(worker, start + late + ticks + left[worker], down);
         late += down;
+        nFailures++;
         left[worker] += ticksOf(until());
       }
       return late;

@@ -3,8 +3,8 @@ import type { Finding } from '../../api/issue.ts';
 import type { CompressorCall } from '../../api/sending.ts';
 import type { Sending } from '../../api/team.ts';
 import { formatRounded } from '../../base/text/format-rounded.ts';
-import { BYTES_PER_NUMBER, nTakingPart, sentBy } from '../clock/sent-by.ts';
-import { sentIn } from '../clock/sent-in-message.ts';
+import { nTakingPart, sentBy } from '../clock/sent-by.ts';
+import { BYTES_PER_NUMBER, sentIn } from '../clock/sent-in-message.ts';
 import type { FitFinding, TrainedParts } from './check-fit.ts';
 
 export const UNUSED_COMPRESSION_CODE = 'method/no-savings';

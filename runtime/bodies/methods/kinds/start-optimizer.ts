@@ -13,6 +13,7 @@ import { isOfMeetings } from '../lower-body.ts';
 import type { Variable } from '../program.ts';
 import { type KindOf, setInput, type Values } from '../run/machine.ts';
 import { startProgram } from '../run/start-program.ts';
+import { createBodyInstance } from '../state/carry-state.ts';
 import { tensorOn } from '../tensor.ts';
 import type { Host, Training } from '../words/word.ts';
 import { createBatches, mayReadLoss } from './batches.ts';
@@ -52,18 +53,20 @@ function startRule(checked: CheckedBody, values: Values, kindOf: KindOf, setting
   const started = startProgram({ ...checked, kindOf }, values, host, setting.worker);
   setInput(started.machine, 'x', x);
   setInput(started.machine, 'gradient', gradient);
+  function run(at: Float64Array, given: Float64Array, step: number): void {
+    x.data = at;
+    gradient.data = given;
+    if (recentLoss && readsLoss) loss = recentLoss();
+    if (started.machine.watcher) {
+      before ??= newVector(dimension);
+      before.set(at);
+    }
+    started.run(step);
+  }
+  const instance = createBodyInstance({ machine: started.machine, run }, values);
   const transform: Transform = {
-    init: (): State => ({}),
-    update(_state, at, given, step) {
-      x.data = at;
-      gradient.data = given;
-      if (recentLoss && readsLoss) loss = recentLoss();
-      if (started.machine.watcher) {
-        before ??= newVector(dimension);
-        before.set(at);
-      }
-      started.run(step);
-    },
+    init: (): State => instance.state,
+    update: (_state, at, given, step) => instance.running.run(at, given, step),
   };
   return startGradientMethod(transform, setting);
 }

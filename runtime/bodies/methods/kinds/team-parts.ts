@@ -19,6 +19,7 @@ import { checkLimits, costsOfBody } from '../costs/body-costs.ts';
 import type { Variable } from '../program.ts';
 import { type KindOf, setInput, type Values } from '../run/machine.ts';
 import { startProgram } from '../run/start-program.ts';
+import { createBodyInstance } from '../state/carry-state.ts';
 import { tensorOn } from '../tensor.ts';
 import type { Host } from '../words/word.ts';
 
@@ -29,17 +30,18 @@ function hostOf({ nWorkers, dimension, layers, random, sharedRandom }: TeamSetti
   return { nWorkers, dimension, layers: blocks, stream, step: 0, part };
 }
 
-/** Returns the function that runs the body with a vector as its `result`, which starts at 0. */
+/** The instance runs the body with a vector as its `result`, which starts at 0. */
 function startVectors(body: Body, values: Values, kindOf: KindOf, setting: TeamSetting) {
   const { machine, run } = startProgram({ ...checkedBody(body), kindOf }, values, hostOf(setting), setting.worker);
   const result = tensorOn(new Float64Array(0), setting.dimension);
   setInput(machine, 'result', result);
   let calls = 0;
-  return (input: string, value: unknown, out: Float64Array): void => {
+  const runOn = (input: string, value: unknown, out: Float64Array): void => {
     setInput(machine, input, value);
     result.data = out.fill(0);
     run(calls++);
   };
+  return createBodyInstance({ machine, run: runOn }, values);
 }
 
 type OfCompressor = Pick<CompressorDescriptor, 'check' | 'work' | 'unbiased' | 'addsUp' | 'bits' | 'build'>;
@@ -65,13 +67,13 @@ export function compressorFunctions(body: Body, kindOf: KindOf): OfCompressor {
       throw new EvaluationError(`\`bits\` of a compressor must be above 0, found ${bits ?? 'no number'}`);
     },
     build(values, setting) {
-      const run = startVectors(body, values, kindOf, setting);
+      const instance = startVectors(body, values, kindOf, setting);
       const v = tensorOn(newVector(setting.dimension));
       return {
-        state: {},
+        state: instance.state,
         compress(gradient, out) {
           v.data.set(gradient);
-          run('v', v, out);
+          instance.running.run('v', v, out);
         },
       };
     },
@@ -105,12 +107,12 @@ export function aggregatorFunctions(body: Body, kindOf: KindOf): OfAggregator {
       }
     },
     build(values, setting) {
-      const run = startVectors(body, values, kindOf, setting);
+      const instance = startVectors(body, values, kindOf, setting);
       const viewsOf = rowViews(setting.dimension);
       return {
-        state: {},
+        state: instance.state,
         combine: (rows, out) =>
-          run(
+          instance.running.run(
             'all',
             viewsOf(rows).map((row) => tensorOn(row)),
             out,

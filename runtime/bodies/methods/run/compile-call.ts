@@ -4,9 +4,12 @@ import type { BoundKind } from '../../../api/descriptor.ts';
 import { currentDevice, withDevice } from '../../../api/device/device.ts';
 import type { Expr } from '../../../api/expr.ts';
 import type { Frame } from '../../../base/compiler/interpreter.ts';
+import { areEqual } from '../composed-compression.ts';
 import { replyCompressor, replyOfAverage } from '../compressed-reply.ts';
 import { startCall } from '../device/start-call.ts';
+import { originOfMessage } from '../message-origin.ts';
 import { type Instruction, type InstructionOf, unconditional } from '../program.ts';
+import { createStateObserver } from '../state/state-observer.ts';
 import type { Tensor } from '../tensor.ts';
 import { trainingOf } from '../words/training.ts';
 import type { Call, CallOfAll, Site } from '../words/word.ts';
@@ -17,10 +20,12 @@ export const asNumbers = (value: unknown): unknown =>
   Array.isArray(value) ? value.map(asNumbers) : typeof value === 'object' ? (value as Tensor).data[0] : value;
 
 export function compileCall(
-  { target, word, args }: InstructionOf<'call'>,
+  instruction: InstructionOf<'call'>,
   machine: Machine,
 ): (frame: Frame, worker: number) => void {
+  const { target, word, args } = instruction;
   const { host } = machine;
+  const observer = word.calls && createStateObserver(instruction, machine);
   const [slot, slots] = [machine.slot(target), args.map(machine.slot)];
   const given: unknown[] = [];
   const byPass = new Map<number, Call[]>();
@@ -32,7 +37,7 @@ export function compileCall(
       calls = [];
       byPass.set(machine.pass, calls);
     }
-    calls[worker] ??= startCall(word, { host, worker, isOwn: target.isOwn });
+    calls[worker] ??= startCall(word, { host, worker, isOwn: target.isOwn, observer });
     for (let k = 0; k < slots.length; k++) given[k] = frame[slots[k]];
     const result = calls[worker](...(given as never[]));
     frame[slot] = isPlain ? asNumbers(result) : result;
@@ -49,7 +54,9 @@ export function compileMessage(
   const isInEveryStep = unconditional(program.instructions).has(instruction);
   const replyKind = replyOfAverage(program, instruction, own)?.kind;
   const replies = replyKind && compileReplies(replyKind, machine, own.has(instruction));
-  const site = { host, worker: 0, isOwn: target.isOwn, isInEveryStep, replies };
+  const observer = createStateObserver(instruction, machine);
+  const origin = originOfMessage(program, instruction, machine.textAt?.(instruction.at) ?? word.name);
+  const site = { host, worker: 0, isOwn: target.isOwn, isInEveryStep, replies, observer, origin };
   const [slot, slots] = [machine.slot(target), args.map(machine.slot)];
   const argsOf = frames.map((): unknown[] => []);
   const byPass = new Map<number, CallOfAll>();
@@ -74,15 +81,17 @@ export function compileMessage(
 function compileReplies(expr: Expr, { compile, frames, host }: Machine, isOwn: boolean): Site['replies'] {
   const kindIn = compile(expr);
   const compressors = frames.map((): Tensor['sentAs'] => undefined);
-  let isSettled = false;
+  let last: { readonly kind: BoundKind; readonly reply: Tensor['sentAs'] } | undefined;
   function compressorIn(frame: Frame): Tensor['sentAs'] {
     const kind = kindIn(frame) as BoundKind | undefined;
-    // An optimizer has the same arguments in every call.
-    isSettled = kind?.descriptor.category === 'optimizer';
-    return kind && replyCompressor(kind, trainingOf(host).setting.facts);
+    if (!kind) return undefined;
+    // Finding the compressor inside an optimizer takes a dry run.
+    if (!last || !areEqual(last.kind, kind))
+      last = { kind, reply: replyCompressor(kind, trainingOf(host).setting.facts) };
+    return last.reply;
   }
   return () => {
     if (isOwn) return frames.map(compressorIn);
-    return isSettled ? compressors : compressors.fill(compressorIn(frames[0]));
+    return compressors.fill(compressorIn(frames[0]));
   };
 }

@@ -110,6 +110,7 @@ export function compileEach({ part, outer, states }: InstructionOf<'each'>, body
       host.part = piece;
       runOn(piece, wholes, workers);
     }
+    host.training?.setting.sending?.endLayers?.();
     for (const [vector, forms] of changedForms) vector.sentAs = formOfWhole(forms, pieces);
     changedForms.clear();
     machine.pass = pass;

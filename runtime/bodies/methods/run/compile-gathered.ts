@@ -9,6 +9,7 @@ import { startCall } from '../device/start-call.ts';
 import { unmarkPacked } from '../packed.ts';
 import type { InstructionOf } from '../program.ts';
 import { readBy } from '../reads.ts';
+import { createStateObserver } from '../state/state-observer.ts';
 import { type Call, isPure } from '../words/word.ts';
 import { asNumbers } from './compile-call.ts';
 import { compilePacked } from './compile-packed.ts';
@@ -40,10 +41,12 @@ export function forEachMember(
 }
 
 export function compileGatheredCall(
-  { target, word, args }: InstructionOf<'call'>,
+  instruction: InstructionOf<'call'>,
   machine: Machine,
 ): (frame: Frame, worker: number) => void {
+  const { target, word, args } = instruction;
   const { host } = machine;
+  const observer = word.calls && createStateObserver(instruction, machine);
   const [slot, slots] = [machine.slot(target), args.map(machine.slot)];
   const varying = [...args.keys()].filter((k) => args[k].isGathered && !word.params[k]?.isGathered);
   const isPlain = target.form === 'plain';
@@ -63,7 +66,7 @@ export function compileGatheredCall(
     const results = frame[slot] as unknown[];
     for (let member = 0; member < host.nWorkers; member++) {
       const index = isShared ? 0 : member;
-      calls[index] ??= startCall(word, { host, worker, isOwn: target.isOwn });
+      calls[index] ??= startCall(word, { host, worker, isOwn: target.isOwn, observer });
       for (let k = 0; k < varying.length; k++) given[varying[k]] = lists[k][member];
       const result = given.length === 2 ? calls[index](given[0], given[1]) : calls[index](...given);
       results[member] = isPlain && typeof result !== 'number' ? asNumbers(result) : result;

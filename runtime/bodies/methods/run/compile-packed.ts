@@ -53,12 +53,14 @@ export function compilePacked(
   const first = operands.findIndex(({ form }) => form === 'vector');
   const [loop, computes] = [loopOf(split.formula), split.numbers.map(machine.compile)];
   const staysCompressed = isMultiple(value, hasVector);
-  const { nWorkers } = machine.host;
   const numbers = new Float64Array(computes.length);
-  const [out, buffers] = [new Float64Array(nWorkers), operands.map(createTensor)];
+  const buffers = operands.map(createTensor);
+  let out = new Float64Array(0);
   const arrays: Float64Array[] = [];
 
   return (frame) => {
+    // An aggregator continues with its state when the number of its vectors changes.
+    const { nWorkers } = machine.host;
     const leading = first < 0 ? undefined : (frame[slots[first]] as Tensor | Tensor[]);
     const shape = (Array.isArray(leading) ? leading[0] : leading) ?? NUMBER;
     const size = shape.rows * shape.columns;
@@ -72,6 +74,7 @@ export function compilePacked(
     }
     for (let k = 0; k < computes.length; k++) numbers[k] = computes[k](frame) as number;
     if (!leading) {
+      if (out.length !== nWorkers) out = new Float64Array(nWorkers);
       loop(out, arrays, numbers);
       copyNumbers(out, frame[slot] as number[]);
       return true;

@@ -17,14 +17,15 @@ export function formOfWhole(forms: readonly Form[], parts: readonly Shape[]): Fo
   const first = forms.find((form) => form !== undefined);
   if (!first || parts.length === 1) return first;
   const total = parts.reduce((sum, { rows, columns }) => sum + rows * columns, 0);
-  const bits: typeof first.descriptor.bits = (_values, dimension, layers) =>
+  const bits: typeof first.descriptor.bits = (_values, dimension, layers, _trained, weightBits = 32) =>
     parts.reduce((sum, { rows, columns }, k) => {
       const form = forms[k];
       const size = rows * columns;
-      if (!form) return sum + (32 * dimension * size) / total;
+      if (!form) return sum + (weightBits * dimension * size) / total;
       // A part has the same share of a stated model as of the problem.
-      if (dimension !== total) return sum + (form.descriptor.bits(form.values, dimension, layers, size) * size) / total;
-      return sum + form.descriptor.bits(form.values, size, [{ name: 'x', offset: 0, rows, columns }]);
+      if (dimension !== total)
+        return sum + (form.descriptor.bits(form.values, dimension, layers, size, weightBits) * size) / total;
+      return sum + form.descriptor.bits(form.values, size, [{ name: 'x', offset: 0, rows, columns }], size, weightBits);
     }, 0);
   const addsUp = forms.every((form) => form?.descriptor.addsUp !== false);
   const whole = {

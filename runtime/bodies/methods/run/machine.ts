@@ -57,6 +57,12 @@ export interface Machine extends BodyRuntime {
   pairs?: PairValues;
   /** Present if constants are computed only once. Set before the program is compiled. */
   constants?: ConstantSpans;
+  /** Makes the constants be computed again, after the arguments of the body have changed. */
+  readonly forgetConstants: (() => void)[];
+  /** Whether a call has reported that it keeps a state. */
+  callsRemember: boolean;
+  /** The text of a statement, for warnings. Set before the program is compiled. */
+  textAt?: (at: number) => string;
   slot(variable: Variable): number;
   compile(expr: Expr): Compiled;
 }
@@ -75,6 +81,8 @@ export function createMachine(program: Program, values: Values, host: Host, kind
     pass: 0,
     worker: undefined,
     watcher: undefined,
+    forgetConstants: [],
+    callsRemember: false,
     slot: ({ name }) => slotOf(slots, name),
     compile: (expr) =>
       compile(expr, slots, machine.watcher?.calls ? { ...machine, statementWatcher: machine.watcher.calls } : machine),
@@ -105,5 +113,14 @@ export function setInput({ program, frames, slot }: Machine, name: string, value
   if (variable) for (const frame of frames) frame[slot(variable)] = value;
 }
 
+/** A pass is a number with one digit in this base for each loop. */
+const PASS_BASE = 65_537;
+
 /** The pass inside of iteration `index` of a loop. */
-export const passIn = (outer: number, index: number): number => outer * 65_537 + index + 1;
+export const passIn = (outer: number, index: number): number => outer * PASS_BASE + index + 1;
+
+/** Equal for the passes that differ only in the iteration of one loop. `depth` is 0 for the innermost loop. */
+export function withoutIteration(pass: number, depth: number): number {
+  const unit = PASS_BASE ** depth;
+  return pass - (Math.floor(pass / unit) % PASS_BASE) * unit;
+}

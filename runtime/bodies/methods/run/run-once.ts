@@ -10,6 +10,11 @@ export function runOnce({ written, dependsOnWorker }: ConstantSpan, run: Execute
   let nLacking = frames.length;
   /** The worker that has computed the shared values. */
   let source: number | undefined;
+  machine.forgetConstants.push(() => {
+    hasValues.fill(0);
+    nLacking = frames.length;
+    source = undefined;
+  });
 
   function share(workers: readonly number[]): void {
     if (source === undefined) run([workers[0]]);

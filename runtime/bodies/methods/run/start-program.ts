@@ -36,6 +36,7 @@ export function startProgram(checked: Compilable, values: Values, host: Host, wo
   const { frames, interpreter } = machine;
   const watcher = isWatched ? watchMethod(checked, machine) : undefined;
   machine.watcher = watcher;
+  machine.textAt = (at) => statementText(body, at);
   let isRunning = false;
   if (own) host.training?.setting.sending?.locate(() => (isRunning ? interpreter.at : undefined));
   if (own) machine.tracker = createTracker(machine);

@@ -14,6 +14,7 @@ import {
 } from '../tensor.ts';
 import { trackEncodings } from './encodings.ts';
 import { layersOfShape } from './kind-calls.ts';
+import { placeOf } from './outbox.ts';
 import { trainingOf } from './training.ts';
 import { forwardedShape, type Host, type Meeting, SENT_PARAM, type Word } from './word.ts';
 
@@ -97,7 +98,7 @@ const PARTNER: Word = {
   keepsState: true,
   sends: 'neighbours',
   place: () => 'own',
-  startAll({ host }) {
+  startAll({ host, origin }) {
     const meeting = meetingOf(host);
     const sent = [createTensor(), createTensor()];
     const results: Tensor[] = Array.from({ length: host.nWorkers }, () => sent[0]);
@@ -107,7 +108,13 @@ const PARTNER: Word = {
       const known = routes.get(key);
       if (known) return known;
       const layers = layersOfShape({ rows, columns }, host);
-      const message = { form: 'neighbours', count: rows * columns, layers, isNumber } as const;
+      const message = {
+        form: 'neighbours',
+        count: rows * columns,
+        layers,
+        isNumber,
+        ...placeOf(host, origin),
+      } as const;
       const { messages, channel, encoder } = trainingOf(host).setting.sending?.route(message) ?? {};
       const setEncoding = trackEncodings({ encoder }, host.nWorkers);
       const attacked = singleMessages({ ...messages, send: undefined }, host.nWorkers, message.count);

@@ -3,6 +3,7 @@ import type { Pace } from '../../../api/clock.ts';
 import type { BoundKind } from '../../../api/descriptor.ts';
 import type { LawDescriptor } from '../../../api/law.ts';
 import type { RandomStream } from '../../../api/random.ts';
+import type { BatchTime } from './batch-time.ts';
 import type { CompressionTimes } from './compression.ts';
 
 export type TimeOrLaw = number | BoundKind<LawDescriptor>;
@@ -20,6 +21,8 @@ export interface ComputeTimes {
   readonly stragglerRanks: 'first' | 'last';
   readonly slowdown: number;
   readonly compressionTimes: CompressionTimes;
+  /** Replaces `computeTime` if the time follows from the batch, to which it need not be proportional. */
+  readonly batchTime?: BatchTime;
 }
 
 type Streams = (purpose: string, worker?: number) => RandomStream;
@@ -41,7 +44,7 @@ export function compressionAt(times: CompressionTimes, step: number): number {
  * given.
  */
 export function computeTimes(values: ComputeTimes, count: number, stream: Streams): Pace['gradient'] {
-  const { computeTime, drawn, jitter, compressionTimes } = values;
+  const { computeTime, drawn, jitter, compressionTimes, batchTime } = values;
   if (computeTime === 0) {
     return compressionTimes.some(({ time }) => time > 0)
       ? (_worker, step = 0) => compressionAt(compressionTimes, step)
@@ -52,7 +55,8 @@ export function computeTimes(values: ComputeTimes, count: number, stream: Stream
   const random = stream('compute');
   return (worker, step = 0, batches = 1) => {
     const share = jitter === 0 ? 1 : 1 - jitter * Math.log(1 - random.uniform());
-    return batches * draws(worker) * share * slowdownOf(worker) + compressionAt(compressionTimes, step);
+    const time = batchTime ? batchTime(worker, batches) : batches * draws(worker);
+    return time * share * slowdownOf(worker) + compressionAt(compressionTimes, step);
   };
 }
 

@@ -7,6 +7,7 @@ import type { OptimizerFacts } from '../../../api/method.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import type { SiteStep } from '../../../api/team.ts';
 import type { Workload } from '../../../api/workload.ts';
+import { stepTime } from './batch-time.ts';
 import {
   type ComputeTimes,
   compressionAt,
@@ -42,18 +43,22 @@ interface Failing {
 
 type Streams = (purpose: string, worker?: number) => RandomStream;
 
-/** The optimizer decides when workers compress and update: with each gradient, or around an all-reduce. */
+/** The optimizer decides when workers compress and update: with each gradient, or around each message. */
 export function paceOf(values: Paced, stream: Streams, optimizer?: OptimizerFacts, matmuls?: MatmulTimes): Pace {
-  const { count, barrier, serverTime, computeTime, compressionTimes, workload, step } = values;
-  const { talks = 'server', sentShare = 1, updateProducts, outerProducts } = optimizer ?? {};
+  const { count, barrier, serverTime, computeTime, compressionTimes, workload, step, batchTime } = values;
+  const { talks = 'server', sendsItself, sentShare = 1, updateProducts, outerProducts } = optimizer ?? {};
   const [update, outer] = [updateProducts, outerProducts].map(
     (products) => (products && matmuls?.seconds(products(matmuls.blocks, matmuls.isRepresented))) ?? 0,
   );
-  const known = (step?.time ?? (workload ? stepTime(workload) : 0)) + (talks === 'server' ? 0 : update);
-  const compressesRounds = talks === 'everyone' && compressionTimes.some(({ time }) => time > 0);
+  const ownUpdate = talks === 'server' ? 0 : update;
+  const known = (step?.time ?? (workload ? stepTime(workload) : 0)) + ownUpdate;
+  // A body decides in each step whether it sends.
+  const compressesRounds =
+    (talks === 'everyone' || (sendsItself && !optimizer?.meets)) && compressionTimes.some(({ time }) => time > 0);
   const ofGradient = {
     ...values,
     computeTime: computeTime === 0 ? known : computeTime,
+    ...(batchTime && { batchTime: (worker: number, batches: number) => batchTime(worker, batches) + ownUpdate }),
     ...(compressesRounds && { compressionTimes: [{ from: 0, time: 0 }] }),
   };
   const ofServer = samplerOf(serverTime, stream('server'), 0);
@@ -74,11 +79,6 @@ export function paceOf(values: Paced, stream: Streams, optimizer?: OptimizerFact
   };
 }
 
-/** s, both passes and the update of the parameters. */
-function stepTime({ layers, update }: Workload): number {
-  return layers.reduce((sum, { forward, backward }) => sum + forward + backward, update);
-}
-
 function failuresOf(
   { count, timeToFailure, restart, checkpointEvery, checkpointTime }: Failing & Pick<Paced, 'count'>,
   stream: Streams,
@@ -87,6 +87,7 @@ function failuresOf(
   const random = stream('failures');
   return {
     until: () => (timeToFailure === 0 ? Number.POSITIVE_INFINITY : -timeToFailure * Math.log1p(-random.uniform())),
+    ...(timeToFailure > 0 && { meanTime: timeToFailure }),
     restart,
     ...(checkpointEvery > 0 && { checkpoints: { every: checkpointEvery, storing: checkpointTime } }),
     ...(checkpointEvery > 0 && timeToFailure > 0 && { times: failureTimes(count / timeToFailure, stream) }),

@@ -7,6 +7,8 @@ import type { Layer, ProblemFacts } from '../../../api/problem.ts';
 import type { AggregatorDescriptor, CompressorDescriptor, Sending } from '../../../api/team.ts';
 import type { AcceleratorDescriptor, Workload, WorkloadDescriptor } from '../../../api/workload.ts';
 import { timedLayers } from '../../../workloads/index.ts';
+import { withBatch } from './batch-time.ts';
+import type { ComputeTime } from './compute-times.ts';
 
 /** B per number without compression. */
 const BYTES_PER_NUMBER = 4;
@@ -20,6 +22,7 @@ export interface Sent {
   readonly aggregator: BoundKind<AggregatorDescriptor>;
   readonly reachedBandwidth: number;
   readonly accelerator?: BoundKind<AcceleratorDescriptor>;
+  readonly computeTime: ComputeTime;
 }
 
 /**
@@ -33,22 +36,25 @@ export function workloadOf(
   return gradient === 0 && accelerator && works ? timedLayers(works, { accelerator, precision: 'fp32' }) : undefined;
 }
 
-export function sendingOf(
-  { gradient, compressor, compressedSize, aggregator, reachedBandwidth, accelerator }: Sent,
-  { dimension, layers = [], works }: Pick<ProblemFacts, 'dimension' | 'layers' | 'works'>,
-): Sending {
-  const workload = workloadOf({ gradient, accelerator }, works);
+export function sendingOf(values: Sent, problem: ProblemFacts): Sending {
+  const { gradient, compressor, compressedSize, aggregator, reachedBandwidth } = values;
+  const { dimension, layers = [], works } = problem;
+  const workload = workloadOf({ gradient, accelerator: withBatch(values, problem) }, works);
   const stated = statedSize(gradient);
-  const numbers = stated === 0 ? dimension : Math.max(1, Math.round(stated / BYTES_PER_NUMBER));
+  const ofWorkload = typeof gradient === 'object' && workload?.layers.reduce((sum, layer) => sum + layer.parameters, 0);
+  const numbers = stated === 0 ? dimension : ofWorkload || Math.max(1, Math.round(stated / BYTES_PER_NUMBER));
+  // A workload has a precision of its own, whereas a size in bytes counts four for each weight.
+  const weightBits = 8 * (ofWorkload && stated ? stated / numbers : BYTES_PER_NUMBER);
   const ofModel = stated === 0 ? layers : layersOfTransformer(numbers);
   const { addsUp = true, messages = 1 } = compressor.descriptor;
-  const bits = compressor.descriptor.bits(compressor.values, numbers, ofModel, dimension);
+  const bits = compressor.descriptor.bits(compressor.values, numbers, ofModel, dimension, weightBits);
   const { replyBits } = aggregator.descriptor;
   return {
     size: compressedSize || bits / 8,
     ...(compressedSize > 0 && { isSizeStated: true }),
     model: stated || BYTES_PER_NUMBER * dimension,
-    ...(replyBits !== undefined && { replyShare: replyBits / (8 * BYTES_PER_NUMBER) }),
+    ...(weightBits !== 8 * BYTES_PER_NUMBER && { weights: numbers }),
+    ...(replyBits !== undefined && { replyShare: replyBits / weightBits }),
     ...(messages > 1 && { messages }),
     ...(workload && { workload }),
     ...((!addsUp || !aggregator.descriptor.addsUp) && { isGathered: true }),

@@ -1,0 +1,87 @@
+/** Warns if an experiment compares the times of several batch sizes, although a gradient takes equally long for all. */
+
+import type { BoundKind } from '../../../runtime/api/descriptor.ts';
+import type { Expr } from '../../../runtime/api/expr.ts';
+import { budgetOf, type Experiment } from '../../../runtime/api/plan.ts';
+import { figuresIn } from '../../../runtime/base/expr/chart-figures.ts';
+import { namesRead } from '../../../runtime/base/expr/walk.ts';
+import { createStream } from '../../../runtime/base/random/random-stream.ts';
+import { bodyOfDescriptor } from '../../../runtime/bodies/kind-of-value.ts';
+import { checkedBody } from '../../../runtime/bodies/methods/checks/check-body.ts';
+import { callsIn } from '../../../runtime/bodies/methods/program.ts';
+import { readsSamples } from '../../../runtime/bodies/methods/words/samples.ts';
+import { plannedQuestion } from '../../../runtime/report/question/question.ts';
+import type { TrainedParts } from '../../../runtime/training/methods/check-fit.ts';
+import type { Context } from '../context.ts';
+import { warning } from '../issues.ts';
+import { type Pick, picksOf } from '../values/picks.ts';
+import { MAX_CHECKED_POINTS, type TrainingPoints } from './training-points.ts';
+
+export function checkBatchTime(points: TrainingPoints, experiment: Experiment, context: Context): void {
+  const { run, varied, columns, names, at } = points;
+  if (!run.workers || experiment.isTimed === false) return;
+  const ofProblem = namesRead([run.problem], columns);
+  const [first] = picksOf(varied, names);
+  for (const line of varied) {
+    const axes = line.group.axes.map(({ name }) => name).filter((name) => ofProblem.has(name));
+    if (axes.length === 0) continue;
+    const along: TrainedParts[] = [];
+    for (const { values, nodes } of picksOf([line], ofProblem)) {
+      const pick: Pick = { values: { ...first.values, ...values }, nodes: { ...first.nodes, ...nodes } };
+      const parts = at(pick)?.parts;
+      if (parts && along.push(parts) === MAX_CHECKED_POINTS) break;
+    }
+    const hint = hasFreeSamples(along) && comparesTimes(experiment) && hintFor(along[0], axes[0]);
+    if (!hint) continue;
+    const message = `a gradient takes the same time for every batch size along \`${axes[0]}\`, so the times favour large batches`;
+    context.report({ ...warning('train/batch-time', message, hint), spot: { node: line.vary } });
+    return;
+  }
+}
+
+/** The argument `batch` of a problem, also of one inside another, as in `posterior`. A body can have any name for it. */
+function batchOf({ descriptor, values }: BoundKind): unknown {
+  const body = bodyOfDescriptor(descriptor);
+  const reading = body && callsIn(checkedBody(body).program.instructions).find(({ word }) => readsSamples(word));
+  const size = reading?.args[1];
+  if (size?.isParameter) return values[size.written];
+  const inner = Object.values(values).find(
+    (value) => (value as BoundKind | undefined)?.descriptor?.category === 'problem',
+  );
+  return values.batch ?? (inner && batchOf(inner as BoundKind));
+}
+
+/** Whether the batch differs between these points, while nothing that gives the time of a gradient does. */
+function hasFreeSamples(along: readonly TrainedParts[]): boolean {
+  if (new Set(along.map(({ problem }) => batchOf(problem))).size < 2) return false;
+  const times = along.map(({ problem, workers }) => {
+    const facts = problem.descriptor.facts(problem.values);
+    if (workers?.descriptor.facts(workers.values).timesBatch?.(facts) !== false) return undefined;
+    const stream = (purpose: string, worker = 0) => createStream(0, worker, purpose);
+    return workers.descriptor.pace?.(workers.values, stream, facts).gradient?.(0);
+  });
+  return times.every((time) => time !== undefined && time === times[0]);
+}
+
+const TIMES = /^(raw:)?(wallClock|elapsedTime|computeTime|cost)$/;
+
+function comparesTimes(experiment: Experiment): boolean {
+  const { run, claims, charts, columns } = experiment;
+  if ('stop' in run && TIMES.test(budgetOf(run.stop)?.axis ?? '')) return true;
+  const question = plannedQuestion(experiment);
+  const read: Expr[] = [
+    ...(question ? [question.scored.expr] : []),
+    ...claims.map(({ condition }) => condition),
+    ...columns.map(({ expr }) => expr),
+    ...charts.flatMap(({ args }) => Object.values(args).flatMap(figuresIn)).map(({ expr }) => expr),
+  ];
+  return [...namesRead(read, columns)].some((name) => TIMES.test(name));
+}
+
+function hintFor({ workers }: TrainedParts, axis: string): string {
+  const { computeTime, accelerator, gradient } = workers?.values ?? {};
+  const isStated = computeTime !== 0 || (accelerator === undefined && typeof gradient !== 'object');
+  return isStated
+    ? `let the time grow with the batch, as in \`computeTime: ${axis} * 1 ms\``
+    : `give the batch to the accelerator, as in \`samples: ${axis}\``;
+}

@@ -1,0 +1,45 @@
+/**
+ * The warnings of a run about states that its text does not show: one for each iteration of a loop, or a new one in the
+ * middle of the run. Any body can cause them, also deep inside a compressor, so they are collected for the whole run.
+ */
+import type { Note } from '../../../api/note.ts';
+import { warningNote } from '../../../base/notes/note.ts';
+
+/** By their texts. */
+let collected: Map<string, Note> | undefined;
+
+export function withStateNotes<T>(train: () => T): { readonly result: T; readonly notes: readonly Note[] } {
+  const outer = collected;
+  const notes = new Map<string, Note>();
+  collected = notes;
+  try {
+    return { result: train(), notes: [...notes.values()] };
+  } finally {
+    collected = outer;
+  }
+}
+
+function warn(code: string, text: string): void {
+  collected?.set(text, warningNote(code, text));
+}
+
+const LOCAL_STEPS =
+  'remove the loop and take one local step per step, as in `x = inner(x, gradientAt(x))` followed by `if (step + 1) mod 5 == 0 { x = average(x) }`';
+const OWN_STEPS =
+  'remove the loop and make each iteration a step of its own, or keep the memory in a `state` that is declared before the loop';
+
+/** `subject` names what remembers, and `statement` is the text of the call's statement. */
+export function warnOfStatePerIteration(subject: string, statement: string, isOptimizer: boolean): void {
+  warn(
+    'method/state-per-iteration',
+    `${subject} has a separate state in each iteration of the loop around \`${statement}\`, although each iteration continues from the result of the previous one; for one state, ${isOptimizer ? LOCAL_STEPS : OWN_STEPS}`,
+  );
+}
+
+/** `cause` completes "whenever". */
+export function warnOfLostState(subject: string, statement: string, cause: string): void {
+  warn(
+    'method/state-lost',
+    `${subject} cannot keep its state in \`${statement}\` whenever ${cause}; to keep a state for each case, write a call for each in the branches of an \`if\``,
+  );
+}

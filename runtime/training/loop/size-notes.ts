@@ -1,0 +1,122 @@
+/**
+ * Warns if the bytes that a run was charged rest on a guess. A small problem can be timed as a larger model, but only
+ * the model, its layers and a compressor's `bits` say how a message grows with it.
+ */
+import type { BoundKind } from '../../api/descriptor.ts';
+import type { Note } from '../../api/note.ts';
+import type { ProblemFacts } from '../../api/problem.ts';
+import type { SentMessage } from '../../api/sending.ts';
+import type { CompressorDescriptor, Sending } from '../../api/team.ts';
+import { warningNote } from '../../base/notes/note.ts';
+import { equalWithinRounding } from '../../base/numbers/rounding.ts';
+import { formatQuantity } from '../../base/units/format.ts';
+import { sentIn, timedWeights } from '../clock/sent-in-message.ts';
+import { layersOf } from '../methods/gradient-method.ts';
+import type { TrainingParts } from './start-training.ts';
+
+type Compressor = BoundKind<CompressorDescriptor>;
+
+export interface SizeNotes {
+  /** Whether the workers state a size, without which there is nothing to warn of. */
+  readonly isActive: boolean;
+  /** Is told of each kind of message that is sent, with its charged size. */
+  add(message: SentMessage, sending: Sending): void;
+  /** `perStep`: the B that a worker has uploaded in an average step. */
+  notes(perStep: number): readonly Note[];
+}
+
+/** A size that grows more slowly than this power of the dimension ignores it. PowerSGD has 1/2 or more. */
+const MIN_GROWTH = 0.25;
+/** Below this factor between the model and the problem, a constant header can hide the growth. */
+const MIN_FACTOR = 100;
+
+/** Each test computes a size twice, which for a written compressor runs its body. */
+const MAX_TESTED = 64;
+
+const bytesText = (bytes: number): string => formatQuantity(Number(bytes.toPrecision(3)), 'B');
+
+/** The size that `compressedSize` gives in some stage of the run, or 0. */
+const writtenSizeOf = (sending: Sending): number =>
+  [sending, ...(sending.later ?? []).map((stage) => stage.sending)].find((one) => one.isSizeStated)?.size ?? 0;
+
+export function createSizeNotes({ workers, optimizer }: TrainingParts, problem: ProblemFacts): SizeNotes {
+  const { dimension } = problem;
+  const layers = layersOf(problem);
+  const model: SentMessage = { form: 'average', count: dimension, layers: problem.layers ?? [], isNumber: false };
+  const weights = timedWeights(problem, workers);
+  const isScaled = weights !== dimension;
+  const writtenSize = writtenSizeOf(sentIn(model, problem, workers));
+  const ofWorkers = Object.values(workers?.values ?? {}).find(
+    (value): value is Compressor =>
+      typeof value === 'object' && (value as BoundKind).descriptor?.category === 'compressor',
+  );
+  /** The first message whose size has no counterpart in the model, and the first compressor that ignores the model. */
+  let unmatched: SentMessage | undefined;
+  let constant: Compressor | undefined;
+  const sentLayers = new Set<number>();
+  const tested = new Set<CompressorDescriptor>();
+
+  function hasKnownShape({ count, layers: [shape], part }: SentMessage): boolean {
+    if (count === dimension) return true;
+    if (part) return count === part.count;
+    const sides = [shape.rows, shape.columns];
+    return layers.some(({ rows, columns }) => rows * columns === count && sides.includes(rows));
+  }
+
+  function ignoresDimension(compressor: Compressor, message: SentMessage): boolean {
+    const { descriptor, values } = compressor;
+    const onProblem = descriptor.bits(values, message.count, message.layers, message.count) / 8;
+    // The size of a part is its share of what the compressor gives for the whole model.
+    const share = message.count / dimension;
+    const onModel = sentIn({ ...message, compressor, reply: undefined }, problem, workers).size / share;
+    const factor = weights / dimension;
+    return (
+      equalWithinRounding(onModel, onProblem) || (factor >= MIN_FACTOR && onModel / onProblem < factor ** MIN_GROWTH)
+    );
+  }
+
+  function addCompressor(compressor: Compressor | undefined, message: SentMessage): void {
+    if (!compressor || constant || tested.has(compressor.descriptor)) return;
+    // Chains of compressors have a new descriptor in each step.
+    if (tested.size < MAX_TESTED) tested.add(compressor.descriptor);
+    else return;
+    const stages = compressor.descriptor.stages?.(compressor.values).map((stage) => stage.compressor);
+    constant = (stages ?? [compressor]).find((one) => ignoresDimension(one, message));
+  }
+
+  function add(message: SentMessage, sending: Sending): void {
+    if (message.isNumber || !(isScaled || writtenSize > 0)) return;
+    const isWritten = writtenSizeOf(sending) > 0;
+    // A mask has a note of its own for the model, of which it selects a fraction.
+    if (message.isMasked ? isWritten : !hasKnownShape(message)) unmatched ??= message;
+    else if (message.origin?.loop === 'layer' && message.part) sentLayers.add(message.part.index);
+    else for (const index of layers.keys()) sentLayers.add(index);
+    if (!isScaled || isWritten) return;
+    addCompressor(message.compressor ?? ofWorkers, message);
+    addCompressor(message.reply, message);
+  }
+
+  function notes(perStep: number): readonly Note[] {
+    const { sendsItself, reply } = optimizer.descriptor.facts(optimizer.values);
+    if (!sendsItself) add({ ...model, reply: reply?.(problem) }, sentIn(model, problem, workers));
+    const charged = `each worker is charged ${bytesText(perStep)} per step`;
+    const data = { bytesPerStep: perStep, severity: Number(perStep.toPrecision(3)) };
+    const place = unmatched?.origin ? ` in \`${unmatched.origin.text}\`` : '';
+    const found: Note[] = [];
+    if (writtenSize > 0 && (unmatched || sentLayers.size < layers.length)) {
+      const text = `\`compressedSize\` is the size of a message with all weights, and each message${place} gets only the share of it that it has of the problem's weights, so ${charged}, not ${bytesText(writtenSize)}; to charge it in full, send the whole vector, as \`sgd\` with \`compressor: powerSgd(2), errorFeedback: true\` does`;
+      found.push(warningNote('training/scaled-size', text, data));
+    } else if (unmatched) {
+      const { rows, columns } = unmatched.layers[0];
+      const text = `the message of ${rows} × ${columns} values${place} has the shape of neither the model nor a layer, and is assumed to grow in proportion to the model in \`gradient\`, so ${charged}; low-rank factors grow far less: send the whole vector through a compressor, whose \`bits\` see the model's layers, such as \`sgd\` with \`compressor: powerSgd(2), errorFeedback: true\``;
+      found.push(warningNote('training/scaled-message', text, data));
+    }
+    if (constant) {
+      const text = `the \`bits\` of \`${constant.descriptor.name}\` do not grow with \`dimension\`, so its messages stay as small for the model in \`gradient\` as for the problem, and ${charged}; write them with \`dimension\`, as in \`bits = 64 * share * dimension\`, or give the workers a \`compressedSize\``;
+      found.push(warningNote('training/constant-bits', text, data));
+    }
+    return found;
+  }
+
+  return { isActive: isScaled || writtenSize > 0, add, notes };
+}
