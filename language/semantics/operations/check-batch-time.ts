@@ -19,7 +19,7 @@ import { MAX_CHECKED_POINTS, type TrainingPoints } from './training-points.ts';
 
 export function checkBatchTime(points: TrainingPoints, experiment: Experiment, context: Context): void {
   const { run, varied, columns, names, at } = points;
-  if (!run.workers || experiment.isTimed === false) return;
+  if (!run.workers || !experiment.isTimed) return;
   const ofProblem = namesRead([run.problem], columns);
   const [first] = picksOf(varied, names);
   for (const line of varied) {
@@ -58,7 +58,7 @@ function hasFreeSamples(along: readonly TrainedParts[]): boolean {
     const facts = problem.descriptor.facts(problem.values);
     if (workers?.descriptor.facts(workers.values).timesBatch?.(facts) !== false) return undefined;
     const stream = (purpose: string, worker = 0) => createStream(0, worker, purpose);
-    return workers.descriptor.pace?.(workers.values, stream, facts).gradient?.(0);
+    return workers.descriptor.pace?.(workers.values, stream, facts).gradient?.(0) ?? 0;
   });
   return times.every((time) => time !== undefined && time === times[0]);
 }

@@ -53,6 +53,9 @@ export function createSizeNotes({ workers, optimizer }: TrainingParts, problem: 
   /** The first message whose size has no counterpart in the model, and the first compressor that ignores the model. */
   let unmatched: SentMessage | undefined;
   let constant: Compressor | undefined;
+  /** The calls that get the `compressedSize`: all of them, and those whose messages the body has compressed. */
+  const resized = new Set<SentMessage['origin']>();
+  const compressed = new Set<SentMessage['origin']>();
   const sentLayers = new Set<number>();
   const tested = new Set<CompressorDescriptor>();
 
@@ -91,6 +94,7 @@ export function createSizeNotes({ workers, optimizer }: TrainingParts, problem: 
     if (message.isMasked ? isWritten : !hasKnownShape(message)) unmatched ??= message;
     else if (message.origin?.loop === 'layer' && message.part) sentLayers.add(message.part.index);
     else for (const index of layers.keys()) sentLayers.add(index);
+    if (isWritten) (message.compressor ? compressed : resized).add(message.origin);
     if (!isScaled || isWritten) return;
     addCompressor(message.compressor ?? ofWorkers, message);
     addCompressor(message.reply, message);
@@ -110,6 +114,11 @@ export function createSizeNotes({ workers, optimizer }: TrainingParts, problem: 
       const { rows, columns } = unmatched.layers[0];
       const text = `the message of ${rows} × ${columns} values${place} has the shape of neither the model nor a layer, and is assumed to grow in proportion to the model in \`gradient\`, so ${charged}; low-rank factors grow far less: send the whole vector through a compressor, whose \`bits\` see the model's layers, such as \`sgd\` with \`compressor: powerSgd(2), errorFeedback: true\``;
       found.push(warningNote('training/scaled-message', text, data));
+    }
+    const dense = [...resized].find((origin) => !compressed.has(origin));
+    if (dense && compressed.size > 0 && !workers?.descriptor.facts(workers.values).alters?.includes('compressor')) {
+      const text = `\`compressedSize\` also applies to the uncompressed message in \`${dense.text}\`, so ${charged}; to send that one in full, remove \`compressedSize\`, and state the size as the \`bits\` of a written compressor`;
+      found.push(warningNote('training/dense-as-compressed', text, data));
     }
     if (constant) {
       const text = `the \`bits\` of \`${constant.descriptor.name}\` do not grow with \`dimension\`, so its messages stay as small for the model in \`gradient\` as for the problem, and ${charged}; write them with \`dimension\`, as in \`bits = 64 * share * dimension\`, or give the workers a \`compressedSize\``;

@@ -27,7 +27,7 @@ class PowerSgd(Compressor):
 
     def _factors(self, state: State, v: Tensor, combine: Callable[[list[Tensor]], list[Tensor]]) -> list[Tensor]:
         low, stream = [layer for layer in state.layers if self._isLow(layer)], Stream.of(state)
-        starts = list(vars(state).get("q", []))
+        starts = [q for q in vars(state).get("q", []) if q.size(1) == self.rank]  # another rank starts anew
         starts += [stream.normals((layer.columns, self.rank), v) for layer in low[len(starts) :]]
         if starts:  # a column of zeros would stay zero
             for index, column in torch.stack([(q == 0).all(0) for q in starts]).cpu().nonzero().tolist():

@@ -16,10 +16,12 @@ import { asFinding } from '../../finding.ts';
 import { checkedBody } from '../checks/check-body.ts';
 import { createDryRun } from '../checks/dry-run.ts';
 import { checkLimits, costsOfBody } from '../costs/body-costs.ts';
-import type { Variable } from '../program.ts';
+import { allIn, type Program, type Variable } from '../program.ts';
+import { readBy } from '../reads.ts';
 import { type KindOf, setInput, type Values } from '../run/machine.ts';
 import { startProgram } from '../run/start-program.ts';
 import { createBodyInstance } from '../state/carry-state.ts';
+import { warnOfCountedCalls } from '../state/state-notes.ts';
 import { tensorOn } from '../tensor.ts';
 import type { Host } from '../words/word.ts';
 
@@ -30,13 +32,24 @@ function hostOf({ nWorkers, dimension, layers, random, sharedRandom }: TeamSetti
   return { nWorkers, dimension, layers: blocks, stream, step: 0, part };
 }
 
+function readsStep({ instructions, variables, inputs }: Program): boolean {
+  const step = inputs.get('step');
+  if (!step || step.isParameter) return false;
+  return allIn(instructions).some((one) => readBy(one, variables).includes(step));
+}
+
 /** The instance runs the body with a vector as its `result`, which starts at 0. */
 function startVectors(body: Body, values: Values, kindOf: KindOf, setting: TeamSetting) {
   const { machine, run } = startProgram({ ...checkedBody(body), kindOf }, values, hostOf(setting), setting.worker);
   const result = tensorOn(new Float64Array(0), setting.dimension);
   setInput(machine, 'result', result);
   let calls = 0;
+  let stepNow = readsStep(checkedBody(body).program) ? setting.stepNow : undefined;
   const runOn = (input: string, value: unknown, out: Float64Array): void => {
+    if (stepNow && stepNow() > calls) {
+      warnOfCountedCalls(body.category);
+      stepNow = undefined;
+    }
     setInput(machine, input, value);
     result.data = out.fill(0);
     run(calls++);

@@ -25,13 +25,14 @@ export function feedbackDepths(program: Program, call: Call): readonly number[] 
   return depths;
 }
 
-/** The variables that depend on `origin` through these instructions, in any order. */
+/** The variables that depend on `origin` through these instructions or their conditions, in any order. */
 function dependents(program: Program, origin: Variable, instructions: readonly Instruction[]): ReadonlySet<Variable> {
   const found = new Set([origin]);
   for (let size = 0; size < found.size; ) {
     size = found.size;
     for (const one of instructions) {
-      if ('target' in one && readBy(one, program.variables).some((read) => found.has(read))) found.add(one.target);
+      if (!readBy(one, program.variables).some((read) => found.has(read))) continue;
+      for (const set of one.do === 'if' ? allIn([one]) : [one]) if ('target' in set) found.add(set.target);
     }
   }
   return found;

@@ -1,6 +1,6 @@
 /**
- * The warnings of a run about states that its text does not show: one for each iteration of a loop, or a new one in the
- * middle of the run. Any body can cause them, also deep inside a compressor, so they are collected for the whole run.
+ * The warnings of a run about states that its text does not show: one for each iteration of a loop, a new one in the
+ * middle of the run, or a `step` that lags behind. Any body can cause them, also deep inside a compressor, so they are collected for the whole run.
  */
 import type { Note } from '../../../api/note.ts';
 import { warningNote } from '../../../base/notes/note.ts';
@@ -33,6 +33,24 @@ export function warnOfStatePerIteration(subject: string, statement: string, isOp
   warn(
     'method/state-per-iteration',
     `${subject} has a separate state in each iteration of the loop around \`${statement}\`, although each iteration continues from the result of the previous one; for one state, ${isOptimizer ? LOCAL_STEPS : OWN_STEPS}`,
+  );
+}
+
+export function warnOfStatePerCall(subject: string, [first, second]: readonly string[], isOptimizer: boolean): void {
+  const places = first === second ? `each \`${first}\`` : `\`${first}\` and in \`${second}\``;
+  const advice = isOptimizer
+    ? 'choose the gradient first and call the optimizer in one place; for separate states, pass it as two parameters'
+    : 'move the call out of the `if`';
+  warn(
+    'method/state-per-call',
+    `${subject} has a separate state in ${places}, although these calls work on the same vector; for one state, ${advice}`,
+  );
+}
+
+export function warnOfCountedCalls(category: string): void {
+  warn(
+    'method/step-counts-calls',
+    `\`step\` in the ${category} counts its calls, and the optimizer does not call it in every step; for the step of the run, call it in the optimizer with \`step\` as an argument; for the calls, count them in a \`state\``,
   );
 }
 

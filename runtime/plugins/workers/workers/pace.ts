@@ -52,9 +52,9 @@ export function paceOf(values: Paced, stream: Streams, optimizer?: OptimizerFact
   );
   const ownUpdate = talks === 'server' ? 0 : update;
   const known = (step?.time ?? (workload ? stepTime(workload) : 0)) + ownUpdate;
-  // A body decides in each step whether it sends.
-  const compressesRounds =
-    (talks === 'everyone' || (sendsItself && !optimizer?.meets)) && compressionTimes.some(({ time }) => time > 0);
+  // A body decides in each step whether it sends. A meeting after every gradient is timed like `adPsgd`.
+  const timesMessages = sendsItself && (!optimizer?.meets || optimizer.skipsMessages);
+  const compressesRounds = (talks === 'everyone' || timesMessages) && compressionTimes.some(({ time }) => time > 0);
   const ofGradient = {
     ...values,
     computeTime: computeTime === 0 ? known : computeTime,
