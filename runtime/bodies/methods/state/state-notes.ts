@@ -28,6 +28,8 @@ const LOCAL_STEPS =
 const OWN_STEPS =
   'remove the loop and make each iteration a step of its own, or keep the memory in a `state` that is declared before the loop';
 
+const CALL_FOR_EACH = 'to keep a state for each case, write a call for each in the branches of an `if`';
+
 /** `subject` names what remembers, and `statement` is the text of the call's statement. */
 export function warnOfStatePerIteration(subject: string, statement: string, isOptimizer: boolean): void {
   warn(
@@ -55,9 +57,6 @@ export function warnOfCountedCalls(category: string): void {
 }
 
 /** `cause` completes "whenever". */
-export function warnOfLostState(subject: string, statement: string, cause: string): void {
-  warn(
-    'method/state-lost',
-    `${subject} cannot keep its state in \`${statement}\` whenever ${cause}; to keep a state for each case, write a call for each in the branches of an \`if\``,
-  );
+export function warnOfLostState(subject: string, statement: string, cause: string, advice = CALL_FOR_EACH): void {
+  warn('method/state-lost', `${subject} cannot keep its state in \`${statement}\` whenever ${cause}; ${advice}`);
 }

@@ -66,6 +66,6 @@ export function createStateObserver(call: Call, machine: Machine): StateObserver
           warnOfStatePerIteration(subject, statement(), call.word.calls === 'optimizer');
       }
     },
-    onLoss: (subject, cause) => warnOfLostState(subject, statement(), cause),
+    onLoss: (subject, cause, advice) => warnOfLostState(subject, statement(), cause, advice),
   };
 }
