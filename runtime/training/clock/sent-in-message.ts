@@ -29,11 +29,13 @@ export function sentIn(
   return withReply(sending, reply, BYTES_PER_NUMBER * message.count);
 }
 
-/** The number of weights of the model that the problem is timed as. */
-export function timedWeights(problem: ProblemFacts, workers: Workers | undefined): number {
-  const { weights, model } = sendingWith(undefined, problem, workers);
-  return weights ?? (model ? model / BYTES_PER_NUMBER : problem.dimension);
-}
+/** What a worker sends for all weights, with the compressor of the workers. */
+export const sentForModel = (problem: ProblemFacts, workers: Workers | undefined): Sending =>
+  sendingWith(undefined, problem, workers);
+
+/** The number of weights of the model that the problem is timed as, from the result of `sentForModel`. */
+export const timedWeights = ({ weights, model }: Sending, { dimension }: ProblemFacts): number =>
+  weights ?? (model ? model / BYTES_PER_NUMBER : dimension);
 
 function sizeOf(
   { count, layers, isNumber, isMasked, compressor }: SentMessage,

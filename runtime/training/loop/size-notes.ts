@@ -10,14 +10,14 @@ import type { CompressorDescriptor, Sending } from '../../api/team.ts';
 import { warningNote } from '../../base/notes/note.ts';
 import { equalWithinRounding } from '../../base/numbers/rounding.ts';
 import { formatQuantity } from '../../base/units/format.ts';
-import { sentIn, timedWeights } from '../clock/sent-in-message.ts';
+import { sentForModel, sentIn, timedWeights } from '../clock/sent-in-message.ts';
 import { layersOf } from '../methods/gradient-method.ts';
 import type { TrainingParts } from './start-training.ts';
 
 type Compressor = BoundKind<CompressorDescriptor>;
 
 export interface SizeNotes {
-  /** Whether the workers state a size, without which there is nothing to warn of. */
+  /** Whether the workers state a size, and a body or a compressor decides what is sent. Other runs get no warning. */
   readonly isActive: boolean;
   /** Is told of each kind of message that is sent, with its charged size. */
   add(message: SentMessage, sending: Sending): void;
@@ -43,9 +43,12 @@ export function createSizeNotes({ workers, optimizer }: TrainingParts, problem: 
   const { dimension } = problem;
   const layers = layersOf(problem);
   const model: SentMessage = { form: 'average', count: dimension, layers: problem.layers ?? [], isNumber: false };
-  const weights = timedWeights(problem, workers);
+  const whole = sentForModel(problem, workers);
+  const weights = timedWeights(whole, problem);
+  const { sendsItself, reply } = optimizer.descriptor.facts(optimizer.values);
+  const hasCompressor = workers?.descriptor.facts(workers.values).alters?.includes('compressor');
   const isScaled = weights !== dimension;
-  const writtenSize = writtenSizeOf(sentIn(model, problem, workers));
+  const writtenSize = writtenSizeOf(whole);
   const ofWorkers = Object.values(workers?.values ?? {}).find(
     (value): value is Compressor =>
       typeof value === 'object' && (value as BoundKind).descriptor?.category === 'compressor',
@@ -101,8 +104,7 @@ export function createSizeNotes({ workers, optimizer }: TrainingParts, problem: 
   }
 
   function notes(perStep: number): readonly Note[] {
-    const { sendsItself, reply } = optimizer.descriptor.facts(optimizer.values);
-    if (!sendsItself) add({ ...model, reply: reply?.(problem) }, sentIn(model, problem, workers));
+    if (!sendsItself) add({ ...model, reply: reply?.(problem) }, whole);
     const charged = `each worker is charged ${bytesText(perStep)} per step`;
     const data = { bytesPerStep: perStep, severity: Number(perStep.toPrecision(3)) };
     const place = unmatched?.origin ? ` in \`${unmatched.origin.text}\`` : '';
@@ -116,7 +118,7 @@ export function createSizeNotes({ workers, optimizer }: TrainingParts, problem: 
       found.push(warningNote('training/scaled-message', text, data));
     }
     const dense = [...resized].find((origin) => !compressed.has(origin));
-    if (dense && compressed.size > 0 && !workers?.descriptor.facts(workers.values).alters?.includes('compressor')) {
+    if (dense && compressed.size > 0 && !hasCompressor) {
       const text = `\`compressedSize\` also applies to the uncompressed message in \`${dense.text}\`, so ${charged}; to send that one in full, remove \`compressedSize\`, and state the size as the \`bits\` of a written compressor`;
       found.push(warningNote('training/dense-as-compressed', text, data));
     }
@@ -127,5 +129,6 @@ export function createSizeNotes({ workers, optimizer }: TrainingParts, problem: 
     return found;
   }
 
-  return { isActive: isScaled || writtenSize > 0, add, notes };
+  const isActive = (isScaled || writtenSize > 0) && Boolean(sendsItself || hasCompressor || reply);
+  return { isActive, add, notes };
 }

@@ -59,6 +59,7 @@ export const OTHER_BODIES: readonly Case[] = [
   ...of(
     'functions(lr: 0.02)',
     'ownSizes(lr: 0.02)',
+    'annealed(lr: 0.02)',
     'inGroups(lr: 0.05)',
     'sampled(lr: 0.05)',
     'late(lr: 0.05)',

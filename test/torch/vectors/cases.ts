@@ -44,4 +44,5 @@ export const CASES: readonly Case[] = [
   ['gathered(0.05)'],
   ['elementwise(0.02)'],
   ['matrices(0.02)'],
+  ['annealed(0.02)'],
 ];
