@@ -4,8 +4,8 @@ import type { BoundKind } from '../../../runtime/api/descriptor.ts';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import { budgetOf, type Experiment } from '../../../runtime/api/plan.ts';
 import { figuresIn } from '../../../runtime/base/expr/chart-figures.ts';
+import { sameContent } from '../../../runtime/base/expr/same-value.ts';
 import { namesRead } from '../../../runtime/base/expr/walk.ts';
-import { createStream } from '../../../runtime/base/random/random-stream.ts';
 import { bodyOfDescriptor } from '../../../runtime/bodies/kind-of-value.ts';
 import { checkedBody } from '../../../runtime/bodies/methods/checks/check-body.ts';
 import { callsIn } from '../../../runtime/bodies/methods/program.ts';
@@ -54,14 +54,16 @@ function batchOf({ descriptor, values }: BoundKind): unknown {
 /** Whether the batch differs between these points, while nothing that gives the time of a gradient does. */
 function hasFreeSamples(along: readonly TrainedParts[]): boolean {
   if (new Set(along.map(({ problem }) => batchOf(problem))).size < 2) return false;
-  const times = along.map(({ problem, workers }) => {
+  const first = along[0].workers?.values ?? {};
+  return along.every(({ problem, workers }) => {
     const facts = problem.descriptor.facts(problem.values);
-    if (workers?.descriptor.facts(workers.values).timesBatch?.(facts) !== false) return undefined;
-    const stream = (purpose: string, worker = 0) => createStream(0, worker, purpose);
-    return workers.descriptor.pace?.(workers.values, stream, facts).gradient?.(0) ?? 0;
+    if (workers?.descriptor.facts(workers.values).timesBatch?.(facts) !== false) return false;
+    return TIMING_ARGUMENTS.every((name) => sameContent(workers.values[name], first[name]));
   });
-  return times.every((time) => time !== undefined && time === times[0]);
 }
+
+/** The arguments of `workers` from which the time of a gradient follows. */
+const TIMING_ARGUMENTS = ['computeTime', 'accelerator', 'gradient', 'site', 'division'];
 
 const TIMES = /^(raw:)?(wallClock|elapsedTime|computeTime|cost)$/;
 
@@ -79,7 +81,8 @@ function comparesTimes(experiment: Experiment): boolean {
 }
 
 function hintFor({ workers }: TrainedParts, axis: string): string {
-  const { computeTime, accelerator, gradient } = workers?.values ?? {};
+  const { computeTime, accelerator, gradient, site } = workers?.values ?? {};
+  if (site && computeTime === 0) return `give the batch to the \`division\`, as in \`parallel(batch: ${axis})\``;
   const isStated = computeTime !== 0 || (accelerator === undefined && typeof gradient !== 'object');
   return isStated
     ? `let the time grow with the batch, as in \`computeTime: ${axis} * 1 ms\``

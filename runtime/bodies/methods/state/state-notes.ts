@@ -19,8 +19,8 @@ export function withStateNotes<T>(train: () => T): { readonly result: T; readonl
   }
 }
 
-function warn(code: string, text: string): void {
-  collected?.set(text, warningNote(code, text));
+function add(note: Note): void {
+  collected?.set(note.text, note);
 }
 
 const LOCAL_STEPS =
@@ -32,9 +32,11 @@ const CALL_FOR_EACH = 'to keep a state for each case, write a call for each in t
 
 /** `subject` names what remembers, and `statement` is the text of the call's statement. */
 export function warnOfStatePerIteration(subject: string, statement: string, isOptimizer: boolean): void {
-  warn(
-    'method/state-per-iteration',
-    `${subject} has a separate state in each iteration of the loop around \`${statement}\`, although each iteration continues from the result of the previous one; for one state, ${isOptimizer ? LOCAL_STEPS : OWN_STEPS}`,
+  add(
+    warningNote(
+      'method/state-per-iteration',
+      `${subject} has a separate state in each iteration of the loop around \`${statement}\`, although each iteration continues from the result of the previous one; for one state, ${isOptimizer ? LOCAL_STEPS : OWN_STEPS}`,
+    ),
   );
 }
 
@@ -43,20 +45,29 @@ export function warnOfStatePerCall(subject: string, [first, second]: readonly st
   const advice = isOptimizer
     ? 'choose the gradient first and call the optimizer in one place; for separate states, pass it as two parameters'
     : 'move the call out of the `if`';
-  warn(
-    'method/state-per-call',
-    `${subject} has a separate state in ${places}, although these calls work on the same vector; for one state, ${advice}`,
+  add(
+    warningNote(
+      'method/state-per-call',
+      `${subject} has a separate state in ${places}, although these calls work on the same vector; for one state, ${advice}`,
+    ),
   );
 }
 
 export function warnOfCountedCalls(category: string): void {
-  warn(
-    'method/step-counts-calls',
-    `\`step\` in the ${category} counts its calls, and the optimizer does not call it in every step; for the step of the run, call it in the optimizer with \`step\` as an argument; for the calls, count them in a \`state\``,
+  add(
+    warningNote(
+      'method/step-counts-calls',
+      `\`step\` in the ${category} counts its calls, and the optimizer does not call it in every step; for the step of the run, call it in the optimizer with \`step\` as an argument; for the calls, count them in a \`state\``,
+    ),
   );
 }
 
 /** `cause` completes "whenever". */
 export function warnOfLostState(subject: string, statement: string, cause: string, advice = CALL_FOR_EACH): void {
-  warn('method/state-lost', `${subject} cannot keep its state in \`${statement}\` whenever ${cause}; ${advice}`);
+  add(
+    warningNote(
+      'method/state-lost',
+      `${subject} cannot keep its state in \`${statement}\` whenever ${cause}; ${advice}`,
+    ),
+  );
 }

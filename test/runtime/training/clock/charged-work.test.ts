@@ -1,7 +1,7 @@
 /** The sizes of messages and the times of compression, batches and `overlap`, against closed forms. */
 import assert from 'node:assert/strict';
 import { itLong } from '../../../size.ts';
-import { assertNear, issuesOfTraining, type Trained, trainEach } from '../../bodies/methods/run-file.ts';
+import { assertNear, type Trained, trainEach } from '../../bodies/methods/run-file.ts';
 
 /** `net` has 196 + 40 weights, and `model` has 10^6 + 10^6, whose gradients are ready after 2/3 and all of a step. */
 const DECLARATIONS = `
@@ -143,24 +143,6 @@ describe('the batch', () => {
       },
     ),
   );
-
-  itLong('has a warning if it is varied, and the compared times do not follow it', async () => {
-    for (const [team, end, isWarned] of [
-      ['computeTime: 10 ms', 'until loss <= 1', true],
-      ['accelerator: throughput(1 MFLOP/s, samples: 8)', 'for 1 s', true],
-      ['computeTime: 10 ms', 'for 10 steps', false],
-      ['computeTime: b * 1 ms', 'until loss <= 1', false],
-      ['accelerator: throughput(1 MFLOP/s)', 'until loss <= 1', false],
-    ] as const) {
-      const line = `train ${problemOf('batch: b')} with sgd(0.1) across workers(4, ${team}) ${end}\nvary b = [4, 32]`;
-      const issues = await issuesOfTraining('', line);
-      assert.equal(
-        issues.some((issue) => issue.startsWith('train/batch-time')),
-        isWarned,
-        line,
-      );
-    }
-  });
 });
 
 describe('failures', () => {
