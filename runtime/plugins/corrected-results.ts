@@ -26,8 +26,22 @@ const hasMetric = ({ metrics }: ExperimentReport, ...names: readonly string[]): 
 /** They never copied their batches through the memory that a search overwrote. */
 const LINEAR_MODELS = ['leastSquares', 'logisticRegression'];
 
-const isFullBatch = ({ body, args: { batch } }: PlannedKind): boolean =>
-  !body && batch?.op === 'literal' && batch.value === 0;
+/** `false` for an argument that an axis decides. */
+const isLiteral = (argument: Expr | undefined, value: unknown): boolean =>
+  argument?.op === 'literal' && argument.value === value;
+
+const mayBe = (argument: Expr | undefined, value: unknown): boolean =>
+  argument !== undefined && (argument.op !== 'literal' || argument.value === value);
+
+const isFullBatch = ({ body, args }: PlannedKind): boolean => !body && isLiteral(args.batch, 0);
+
+/** Workers whose compute time comes from the problem's own layers on an accelerator, for one sample. */
+const timesOneSample = ({ kind, args: { accelerator, computeTime, gradient } }: PlannedKind): boolean =>
+  kind === 'workers' &&
+  accelerator?.op === 'kind' &&
+  isLiteral(accelerator.args.samples, 1) &&
+  mayBe(computeTime, 0) &&
+  isLiteral(gradient, 0);
 
 export const CORRECTIONS: readonly Correction[] = [
   {
@@ -52,5 +66,24 @@ export const CORRECTIONS: readonly Correction[] = [
     affectsReport: (report) => hasMetric(report, 'divergence') && hasMetric(report, 'normalDivergence', 'theta'),
     advice:
       'the `loss` of an energy model was off by a constant that depends on `grid` and `base`. Read `divergence`, which is right, or run it again.',
+  },
+  {
+    releases: ['0.1.0', '0.13.0'],
+    affects: ({ run }, kinds) =>
+      isOperation('train', run) &&
+      kinds.some(({ category, kind }) => category === 'compressor' && kind !== 'uncompressed') &&
+      kinds.some(
+        ({ category, args: { precision } }) =>
+          category === 'workload' && (mayBe(precision, 'bf16') || mayBe(precision, 'fp16')),
+      ),
+    advice:
+      'compressors saw only half the weights of a model in `bf16` or `fp16`, so times and bytes were too low. Run it again.',
+  },
+  {
+    releases: ['0.1.0', '0.13.0'],
+    affects: (_, kinds) =>
+      kinds.some(timesOneSample) && kinds.some(({ kind, args }) => kind === 'network' && !isLiteral(args.batch, 1)),
+    advice:
+      'unless `samples` was written, the `accelerator` of the workers timed one sample instead of their batch. Run its file again.',
   },
 ];

@@ -12,7 +12,7 @@ import { readReport } from '../../base/records/report-schema.ts';
 import type { RunCurve } from '../../report/comparison/arrivals.ts';
 import { curvesOfRun } from '../../report/comparison/stored-runs/curves-of-run.ts';
 import { createReport } from '../../report/create-report.ts';
-import { correctedWarnings, withCorrectedWarnings } from '../../report/notes/corrected-warnings.ts';
+import { withCorrectedWarnings } from '../../report/notes/corrected-warnings.ts';
 import { realRunReport } from '../../report/real-run.ts';
 import { readPlan } from '../process/plan-schema.ts';
 import { bareExperiment } from './bare-experiment.ts';
@@ -38,12 +38,7 @@ export interface StoredResult {
  */
 export function readResults(text: string, name: string, planned?: PlannedFile): readonly StoredResult[] {
   const reports = readReports(text);
-  if (reports) {
-    return reports.map((report) => ({
-      report: withCorrectedWarnings(report, correctedWarnings(report.origin?.syncline, { report })),
-      isBare: false,
-    }));
-  }
+  if (reports) return reports.map((report) => ({ report: withCorrectedWarnings(report), isBare: false }));
   const records = recordsIn(text, name);
   const headers = records.filter((record) => record.type === 'header');
   if (headers.length === 0) throw new ResultsError(`expected results of \`syncline run\` in \`${name}\`, found none`);

@@ -7,7 +7,7 @@ import { CORRECTIONS, type Correction, type PlannedKind } from '../../plugins/co
 
 export const CORRECTED = 'result/corrected';
 
-/** Without `experiment`, the report alone decides. `version` is that of the Syncline which has computed the runs. */
+/** `version` is that of the Syncline which has computed the runs. */
 export function correctedWarnings(
   version: string | undefined,
   source: { readonly experiment: Experiment } | { readonly report: ExperimentReport },
@@ -26,9 +26,10 @@ export function correctedWarnings(
     );
 }
 
-/** Puts these warnings before the notes of a report, unless it was stored with them. */
-export function withCorrectedWarnings(report: ExperimentReport, warnings: readonly Note[]): ExperimentReport {
+/** For a report that is read from JSON, which can have been stored with its warnings. */
+export function withCorrectedWarnings(report: ExperimentReport): ExperimentReport {
   const notes = givenNotes(report);
+  const warnings = correctedWarnings(report.origin?.syncline, { report });
   const added = warnings.filter(({ text }) => !notes.map(textOfNote).includes(text));
   return added.length === 0 ? report : { ...report, ...noteFields([...added, ...notes]) };
 }

@@ -6,6 +6,8 @@ import { planned } from '../../held-out/project.ts';
 
 const SEARCH = 'with sgd(lr) for 9 steps\nsearch lr = 0.01 .. 1 log\nminimize loss within 9 runs';
 const WRITTEN = 'problem level {\nstate w = [0]\nloss = mean((w[0] - labels(blobs, batch: 4)) ^ 2)\n}';
+const HALVED = 'workers(2, gradient: llama3_1b(precision: bf16), computeTime: 1 s, compressor: signs)';
+const TIMED = 'workers(2, accelerator: throughput(1 MFLOP/s))';
 const { version: CURRENT } = JSON.parse(readFileSync('package.json', 'utf8'));
 
 const CASES: readonly (readonly [training: string, warned: readonly string[]])[] = [
@@ -16,6 +18,13 @@ const CASES: readonly (readonly [training: string, warned: readonly string[]])[]
   [`quadratic([1, 4]) ${SEARCH}`, []],
   ['softmaxRegression(iris, batch: 8) with sgd(0.1) for 9 steps', []],
   ['scaledEnergy(gaussianMixture) with sgd(0.1) for 9 steps', ['0.9.0', '0.11.0', '0.12.0']],
+  [`quadratic([1]) with sgd(0.1) across ${HALVED} for 1 steps`, ['0.9.0', '0.11.0', '0.12.0']],
+  [`quadratic([2]) with sgd(0.1) across ${HALVED.replace('bf16', 'fp32')} for 1 steps`, []],
+  [
+    `network(dense(4, 3), data: iris, batch: 8) with sgd(0.1) across ${TIMED} for 1 steps`,
+    ['0.9.0', '0.11.0', '0.12.0'],
+  ],
+  [`network(dense(4, 3), data: iris, batch: 1) with sgd(0.1) across ${TIMED} for 1 steps`, []],
 ];
 
 describe('the warning on corrected results', () => {
