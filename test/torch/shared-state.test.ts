@@ -8,7 +8,9 @@ import { trustedFolder } from './run-model.ts';
 const MODELS = readFileSync('test/torch/shared_models.py', 'utf8');
 /** These can be restored in place. The others write into tensors without a copy, or remember their arguments. */
 const IMPORTED_ONCE = ['backbone', 'head', 'freezing', 'hooked', 'wrapped', 'numpy', 'converted'];
-const KINDS = [...IMPORTED_ONCE, 'cached', 'guarded', 'pruned', 'teacher', 'lazy'];
+/** Their `data()` changes a global tensor, array or generator. */
+const CHANGED_BY_DATA = ['scaled', 'shifted', 'noisy'];
+const KINDS = [...IMPORTED_ONCE, 'cached', 'guarded', 'pruned', 'teacher', 'lazy', ...CHANGED_BY_DATA];
 
 const experimentOf = (kind: string): string => `experiment ${kind} {
   train fromTorch("./${kind}.py", batch: 0, level: level, vectors: place) with sgd(lr) for 4 steps

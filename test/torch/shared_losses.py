@@ -10,7 +10,7 @@ losses = {}
 for path in Path().glob("*.py"):
     for lr, level in [(0.3, 1), (0.1, 1), (0.2, 0), (0.05, 0)]:
         user = runpy.run_path(str(path))
-        batch, model = user["data"](), user["model"](level)
+        batch, model = user["data"](level), user["model"](level)
         for _ in range(4):
             model.zero_grad()
             user["loss"](model, batch).backward()

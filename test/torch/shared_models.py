@@ -29,6 +29,9 @@ lazy = nn.LazyBatchNorm1d()
 WEIGHTS = linear(3, 1).weight.detach()
 ARRAY = WEIGHTS.numpy().astype(np.float64)
 has_head = False
+SCALES = torch.ones(8, 1)
+SHIFTS = np.zeros((8, 1))
+generator = np.random.default_rng(0)
 
 
 @functools.lru_cache
@@ -77,9 +80,14 @@ def model(level: int = 1) -> nn.Module:
     return whole.double() if KIND == "converted" else whole
 
 
-def data() -> tuple[Tensor, Tensor]:
+def data(level: int = 1) -> tuple[Tensor, Tensor]:
     x = torch.arange(24, dtype=torch.float64).square().cos().view(8, 3)
-    return x, x[:, :1] * x[:, 1:2]
+    if KIND == "scaled":
+        SCALES[level] *= 2
+    if KIND == "shifted":
+        SHIFTS[level] += 1
+    noise = generator.normal(size=(8, 1)) if KIND == "noisy" else SHIFTS
+    return x, SCALES * x[:, :1] * x[:, 1:2] + torch.tensor(noise)
 
 
 def loss(model: nn.Module, batch: tuple[Tensor, Tensor]) -> Tensor:

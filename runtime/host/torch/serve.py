@@ -36,6 +36,7 @@ MARK = b"\x1esyncline "
 # Seconds that an interrupted run may take to finish its step, before it ends without a new checkpoint.
 MAX_WAIT = 60
 NEED_DESCRIPTION = ("describe", "resources", "inputs", "changedInput")
+READ_DATA = ("inputs", "changedInput", "labels")
 HERE = os.path.dirname(os.path.abspath(__file__))
 
 
@@ -96,6 +97,8 @@ class Server:
         self.use_threads(threads)
         options = {snake_case(key): value for key, value in request.items()}
         arguments = options.pop("arguments", {})
+        if name in READ_DATA and not self.files[path].can_load(arguments):
+            self.import_file(path)
         if name in ("open", "openDevice"):
             self.prepare_run(path, arguments)
         elif name in NEED_DESCRIPTION and syncline_source.key_of(arguments) not in self.files[path].descriptions:

@@ -11,9 +11,12 @@ import builtins
 import collections
 import contextlib
 import gc
+import pickle
+import random
 import sys
 import types
-from collections.abc import Iterable, Iterator, Sequence
+import zlib
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any
 
 import torch
@@ -23,6 +26,7 @@ from torch import Tensor, nn
 
 # A module has its layers, parameters and hooks in such containers.
 CONTAINERS = (dict, collections.OrderedDict, list, set, collections.deque)
+ATOMS = frozenset((str, bytes, int, float, bool, type(None)))
 CODE = (types.FunctionType, type, types.ModuleType, types.FrameType)
 
 
@@ -39,9 +43,8 @@ def is_foreign(value: Any) -> bool:
     return not (isinstance(path, str) and is_users(path))
 
 
-def reachable_from(user: types.ModuleType) -> list[Any]:
-    """The outermost modules and the tensors that the file's variables, closures, caches and own imports lead to."""
-    found = []
+def objects_of(user: types.ModuleType, is_followed: Callable[[Any], bool]) -> Iterator[Any]:
+    """What the file's variables, closures, caches and own imports lead to, without the parts of modules and tensors."""
     seen = {id(vars(builtins))}
     level: list[Any] = [vars(user)]
     while level:
@@ -51,12 +54,43 @@ def reachable_from(user: types.ModuleType) -> list[Any]:
                 continue
             seen.add(id(value))
             # `isinstance` would ask the object for its class, which runs the code of a lazy proxy.
-            if issubclass(type(value), (nn.Module, Tensor)):
-                found.append(value)
-            elif not issubclass(type(value), CODE) or not is_foreign(value):
+            kind = type(value)
+            if not issubclass(kind, (nn.Module, Tensor)) and not (issubclass(kind, CODE) and is_foreign(value)):
                 opened.append(value)
-        level = list(filter(gc.is_tracked, gc.get_referents(*opened)))
-    return found
+            yield value
+        level = list(filter(is_followed, gc.get_referents(*opened)))
+
+
+def reachable_from(user: types.ModuleType) -> list[Any]:
+    """The outermost modules and the tensors of the file."""
+    return [value for value in objects_of(user, gc.is_tracked) if issubclass(type(value), (nn.Module, Tensor))]
+
+
+def fingerprint_of(value: Any) -> Any:
+    """Changes if an array or a list is written to, or if a generator is drawn from. `None` for other objects."""
+    kind = type(value)
+    if issubclass(kind, Tensor):
+        return None if value.is_inference() else value._version
+    if kind is list:
+        return hash(tuple(map(id, value)))
+    if kind is random.Random:
+        return value.getstate()
+    if kind is torch.Generator:
+        return value.get_state().tolist()
+    numpy = sys.modules.get("numpy")
+    if numpy and kind is numpy.ndarray and value.flags.writeable and not value.dtype.hasobject:
+        return zlib.crc32(value.ravel(order="K").view(numpy.uint8))
+    if numpy and kind in (numpy.random.Generator, numpy.random.RandomState):
+        return pickle.dumps(value)
+    return None
+
+
+def watch_variables(user: types.ModuleType) -> Callable[[], bool]:
+    """Returns a test of whether an array, a list or a generator that the file has now has changed since."""
+    # The garbage collector tracks neither NumPy arrays nor the tuples and dictionaries that hold only these.
+    objects = objects_of(user, lambda value: type(value) not in ATOMS)
+    watched = [(value, mark) for value in objects if (mark := fingerprint_of(value)) is not None]
+    return lambda: any(fingerprint_of(value) != mark for value, mark in watched)
 
 
 def tensors_of(layers: Iterable[nn.Module]) -> Iterator[Tensor]:

@@ -19,7 +19,7 @@ from syncline_loss import labels_in, scores_in
 from syncline_model import ModelFile, UserModel
 from syncline_probe import check_modes, check_shared_state
 from syncline_random import seed_all
-from syncline_shared import SharedState
+from syncline_shared import SharedState, watch_variables
 from syncline_state import is_plain
 
 # The number of samples whose labels tell classes from real numbers.
@@ -64,6 +64,8 @@ class UserFile(ModelFile):
         # The arguments for which this import has been described, as JSON, the latest last.
         self.called: list[str] = []
         self.loaded: tuple[dict[str, Any], Data] | None = None
+        # Whether `data()` has changed a variable of the file, such as a generator, so that a second call would differ.
+        self.is_changed_by_data = False
         self.descriptions = dict(descriptions or {})
         self.labels: dict[bool, list[float]] = {}
         # By the arguments of `data()`.
@@ -75,8 +77,18 @@ class UserFile(ModelFile):
         if self.loaded is None or self.loaded[0] != own:
             self.loaded = None
             self.labels = {}
-            self.loaded = (own, self.load_data(own))
+            # Without parameters, there is no second call.
+            has_changed = watch_variables(self.module) if inspect.signature(self.module.data).parameters else None
+            try:
+                self.loaded = (own, self.load_data(own))
+            finally:
+                self.is_changed_by_data |= has_changed is not None and has_changed()
         return self.loaded[1]
+
+    def can_load(self, arguments: Mapping[str, Any]) -> bool:
+        """Whether this import gives the data that a new one would give."""
+        is_loaded = self.loaded is not None and self.loaded[0] == arguments_for(self.module.data, arguments)
+        return is_loaded or not self.is_changed_by_data
 
     def inputs(self, arguments: Mapping[str, Any]) -> dict[str, str]:
         """What the work so far depends on; see `syncline_inputs.py`."""
@@ -131,7 +143,7 @@ class UserFile(ModelFile):
     def call_first(self, arguments: Mapping[str, Any]) -> bool:
         """Describes the model, as every process does before it runs one. `False` if this needs a new import."""
         key = key_of(arguments)
-        if self.shared.includes_call and self.called[-1] != key:
+        if not self.can_load(arguments) or (self.shared.includes_call and self.called[-1] != key):
             return False
         if key in self.called:
             return True
