@@ -1,7 +1,11 @@
 /** Finds the settings whose best value is at an end of the searched range, so that the optimum may lie outside of it. */
 
-import type { Experiment } from '../../api/plan.ts';
+import { min } from 'simple-statistics';
+import { expressionsOf } from '../../api/operations.ts';
+import type { AxisGroup, Experiment } from '../../api/plan.ts';
 import type { SearchResult } from '../../api/report.ts';
+import { rowsOf } from '../../base/expr/axis-values.ts';
+import { subexpressions } from '../../base/expr/walk.ts';
 import { equalWithinRounding } from '../../base/numbers/rounding.ts';
 import { placeOf } from '../../search/space.ts';
 import { judgeTrial } from './judge-trial.ts';
@@ -27,9 +31,27 @@ export function axesAtEnds(
     if (axis.form === 'choices' || (axis.form === 'ordered' && axis.count < 3)) return [];
     const margin = axis.form === 'ordered' ? 0 : END;
     const end = share <= margin ? 'lower' : share >= 1 - margin ? 'upper' : undefined;
+    if (end === 'lower' && startsSwitchedOff(groups[i], search)) return [];
     const { name } = groups[i].axes[0];
     return end && mayHaveEffect(name, best, trials, resultOf) ? [{ axis: name, end } as const] : [];
   });
+}
+
+/**
+ * Whether the range starts at 0 for an argument of an optimizer, as for a momentum or a weight decay, so that nothing lies
+ * below it. The exponent in `sgd(10 ^ e)` and the argument of a written optimizer can be negative.
+ */
+function startsSwitchedOff(group: AxisGroup, { run, columns, axes }: Experiment): boolean {
+  const { searched } = group;
+  const lowest = searched?.form === 'between' ? searched.from : min(rowsOf(group).map(([value]) => Number(value)));
+  if (lowest !== 0) return false;
+  const choices = axes.flatMap((line) => (line.searched?.form === 'values' && line.searched.choices?.flat()) || []);
+  return [...expressionsOf(run), ...columns.map(({ expr }) => expr), ...choices]
+    .flatMap(subexpressions)
+    .flatMap((part) =>
+      part.op === 'kind' && part.category === 'optimizer' && !part.body ? Object.values(part.args) : [],
+    )
+    .some((argument) => argument.op === 'name' && argument.name === group.axes[0].name);
 }
 
 /** The evidence is the trials that differ from the best one only in this setting, or else all that differ in it. */

@@ -236,6 +236,18 @@ describe('a search of one method', () => {
     assert.deepEqual(report.searches?.[0].atEnds, [{ axis: 'size', end: 'lower' }]);
     assert.deepEqual(cautions, ['identicalPoints']);
   });
+
+  it('advises no weight decay below 0, but a lower exponent', async () => {
+    const endsFor = async (method: string, range: string) => {
+      const run = `train quadratic([1]) with ${method} for 3 steps`;
+      const { report } = await answerTo('', run, `search k = ${range}`, 'minimize loss');
+      return report.searches?.[0].atEnds;
+    };
+    // Each step multiplies the weight by 1 - lr (1 + weightDecay), so a larger setting overshoots further.
+    assert.equal(await endsFor('sgd(1.1, weightDecay: k)', '[0, 0.1, 0.2]'), undefined);
+    assert.deepEqual(await endsFor('sgd(1.1, weightDecay: k)', '[0.05, 0.1, 0.2]'), [{ axis: 'k', end: 'lower' }]);
+    assert.deepEqual(await endsFor('sgd(1.1 * 2 ^ k)', '[0, 0.1, 0.2]'), [{ axis: 'k', end: 'lower' }]);
+  });
 });
 
 describe('a test loss that overflows', () => {
