@@ -34,7 +34,7 @@ export async function applyFile(
       { quick: origin?.quick, isChanged: set.length > 0, reducedAxes },
       environment.catalog,
     );
-    if (!hasStoredPoints(plan.experiments[0], prepared.experiment, addressOf(file, environment)))
+    if (!hasStoredPoints(plan.experiments[0], prepared.experiment, addressOf(file, environment), { origin }))
       throw new UsageError(
         `\`${name}\` in \`${file}\` runs other points or measures other values than these results; run it again`,
       );

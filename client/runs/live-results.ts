@@ -97,9 +97,10 @@ export function createLiveResults(
     const experiment = planned.plan.experiments[index];
     const isRunning = state === 'running';
     const text = (experiment && !isRunning && (await runs.history.readRecords(run))) || '';
-    const plan = isRunning ? results.planned?.plan : headerIn(text, results.experiment)?.plan;
+    const header = headerIn(text, results.experiment);
+    const plan = isRunning ? results.planned?.plan : header?.plan;
     const ran = experiment && plan?.experiments.find(({ name }) => name === results.experiment);
-    if (!ran || hasOtherCode || !hasStoredPoints(ran, experiment, String(edited.uri))) {
+    if (!ran || hasOtherCode || !hasStoredPoints(ran, experiment, String(edited.uri), header)) {
       // The values of `--set` are no change of the file.
       const isUnchanged = !runs.isEdited(results) && runs.changedInputs(results).length === 0;
       if (isUnchanged && (await runs.sourcesOf(results))?.set) return runs.judge(results, { isOld: false });

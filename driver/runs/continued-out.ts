@@ -58,6 +58,6 @@ async function refuseOtherFolder(
   const isNewer = (statOf(results)?.mtimeMs ?? 0) > Date.parse(original.started);
   const header = isNewer ? (await storedRunsOf(results))?.header : undefined;
   const stored = header && experimentOf(header)?.experiment;
-  if (stored && !hasStoredPoints(stored, experiment, source))
+  if (stored && !hasStoredPoints(stored, experiment, source, header))
     throw new UsageError('it has later results with other points');
 }

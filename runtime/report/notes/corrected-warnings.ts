@@ -33,7 +33,8 @@ export function withCorrectedWarnings(report: ExperimentReport, warnings: readon
   return added.length === 0 ? report : { ...report, ...noteFields([...added, ...notes]) };
 }
 
-const isBefore = (version: string, other: string): boolean => version.localeCompare(other, 'en', { numeric: true }) < 0;
+export const isBefore = (version: string, other: string): boolean =>
+  version.localeCompare(other, 'en', { numeric: true }) < 0;
 
 function kindsIn(experiment: Experiment): readonly PlannedKind[] {
   // The set grows while it is read. Plans share their constants, so each part is visited once.

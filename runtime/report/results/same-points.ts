@@ -2,17 +2,19 @@
  * Whether two versions of an experiment run the same points, so that the results of one can be drawn and judged as the
  * other says.
  */
+import type { KindExpr } from '../../api/expr.ts';
 import type { Experiment } from '../../api/plan.ts';
 import { outsideCharts } from '../charts/outside-charts.ts';
 
-export function hasSamePoints(one: Experiment, other: Experiment): boolean {
-  if (pointsOf(one) !== pointsOf(other)) return false;
+/** Without `comparesOmitted`, an omitted argument equals its written default, even if workers would infer it. */
+export function hasSamePoints(one: Experiment, other: Experiment, comparesOmitted = true): boolean {
+  if (pointsOf(one, comparesOmitted) !== pointsOf(other, comparesOmitted)) return false;
   // Charts of plugins are drawn in the run.
   return outsideCharts(other).length === 0 || JSON.stringify(one.charts) === JSON.stringify(other.charts);
 }
 
 /** Everything that a run reads, as text. */
-function pointsOf(experiment: Experiment): string {
+function pointsOf(experiment: Experiment, comparesOmitted: boolean): string {
   const { seed, repeat, run, metrics, trace, particles, field, watches, derived, axes, search, columns } = experiment;
   const parts = [
     seed,
@@ -41,12 +43,16 @@ function pointsOf(experiment: Experiment): string {
     Object.values(part).forEach(visit);
   };
   visit(parts);
-  const unlabelled = JSON.stringify([run, derived], withoutLabel);
+  // The field `omitted` of a kind goes last, because reading a stored plan changes the order of the fields.
+  const normalized = (_key: string, value: unknown): unknown => {
+    if (!Array.isArray((value as Partial<KindExpr> | null)?.omitted)) return value;
+    const { omitted, ...rest } = value as KindExpr;
+    return comparesOmitted ? { ...rest, omitted } : rest;
+  };
+  const unlabelled = JSON.stringify([run, derived], (key, value) => normalized(key, withoutLabel(key, value)));
   const others = parts.filter((part) => part !== run && part !== derived);
-  return (
-    unlabelled +
-    JSON.stringify([others, columns.filter(({ name }) => used.has(name)).map(({ calls: _, ...column }) => column)])
-  );
+  const read = columns.filter(({ name }) => used.has(name)).map(({ calls: _, ...column }) => column);
+  return unlabelled + JSON.stringify([others, read], normalized);
 }
 
 /** Labels are the text as written, such as the path of a data file. Outside of axes, no result depends on them. */

@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict';
 import type { Experiment } from '../../../../runtime/api/plan.ts';
+import type { HeaderRecord } from '../../../../runtime/api/run.ts';
 import { referenceText } from '../../../../runtime/base/files/large-files.ts';
 import { withRelativeAddresses } from '../../../../runtime/base/files/relative-paths.ts';
+import { readPlan } from '../../../../runtime/host/process/plan-schema.ts';
 import { hasStoredPoints } from '../../../../runtime/host/runs/has-stored-points.ts';
+import { analyze } from '../../../language/marks.ts';
+import { itLong } from '../../../size.ts';
 
 const reading = (uri: string): Experiment =>
   ({
@@ -24,5 +28,33 @@ describe('the address of a file in a stored plan', () => {
     for (const stored of ['d(1).csv', 'd%281%29.csv', "../it's%20(old)/d(1).csv"])
       assert.ok(hasStoredPoints(reading(stored), reading(ofNode), ofEditor), stored);
     assert.ok(!hasStoredPoints(reading('e.csv'), reading(ofNode), ofEditor));
+  });
+});
+
+describe('an accelerator without `samples` in a stored plan', () => {
+  async function planOf(accelerator: string) {
+    const { planned } = await analyze(`experiment e {
+      train network([dense(49, 10)], data: digits) with sgd(0.1) across workers(2, accelerator: ${accelerator}) for 1 steps
+    }`);
+    return planned!.plan;
+  }
+
+  itLong('equals that of its file, and differs from `samples: 1` unless an earlier release has stored it', async () => {
+    const [omitted, written, other] = [
+      await planOf('h100'),
+      await planOf('h100(samples: 1)'),
+      await planOf('h100(samples: 2)'),
+    ];
+    const matches = (stored: typeof omitted, syncline: string): boolean =>
+      hasStoredPoints(
+        readPlan(JSON.parse(JSON.stringify(stored)))!.experiments[0],
+        omitted.experiments[0],
+        'file:///a.syncline',
+        { origin: { syncline } } as HeaderRecord,
+      );
+    assert.ok(matches(omitted, '0.13.0'));
+    assert.ok(!matches(written, '0.13.0'));
+    assert.ok(matches(written, '0.12.0'));
+    assert.ok(!matches(other, '0.12.0'));
   });
 });
