@@ -1,7 +1,7 @@
 /** The variables that an instruction reads, without those of the instructions inside it. */
 import type { Expr } from '../../api/expr.ts';
 import { namesIn } from '../../base/expr/walk.ts';
-import type { Instruction, Program, Variable } from './program.ts';
+import { allIn, type Instruction, type Program, type Variable } from './program.ts';
 
 type Variables = Program['variables'];
 
@@ -35,4 +35,10 @@ export function readBy(instruction: Instruction, variables: Variables): readonly
     default:
       return [];
   }
+}
+
+export function readsStep({ instructions, variables, inputs }: Program): boolean {
+  const step = inputs.get('step');
+  if (!step || step.isParameter) return false;
+  return allIn(instructions).some((one) => readBy(one, variables).includes(step));
 }

@@ -33,6 +33,12 @@ const MIN_FACTOR = 100;
 /** Each test computes a size twice, which for a written compressor runs its body. */
 const MAX_TESTED = 64;
 
+/** A message of up to this many values may be a few statistics, such as a norm and a loss. */
+const MAX_STATISTICS = 8;
+const LOW_RANK =
+  "low-rank factors grow far less: send the whole vector through a compressor, whose `bits` see the model's layers, such as `sgd` with `compressor: powerSgd(2), errorFeedback: true`";
+const SINGLE_NUMBERS = `statistics do not grow: send each as a single number, which has 4 B; ${LOW_RANK}`;
+
 const bytesText = (bytes: number): string => formatQuantity(Number(bytes.toPrecision(3)), 'B');
 
 /** The size that `compressedSize` gives in some stage of the run, or 0. */
@@ -114,7 +120,8 @@ export function createSizeNotes({ workers, optimizer }: TrainingParts, problem: 
       found.push(warningNote('training/scaled-size', text, data));
     } else if (unmatched) {
       const { rows, columns } = unmatched.layers[0];
-      const text = `the message of ${rows} × ${columns} values${place} has the shape of neither the model nor a layer, and is assumed to grow in proportion to the model in \`gradient\`, so ${charged}; low-rank factors grow far less: send the whole vector through a compressor, whose \`bits\` see the model's layers, such as \`sgd\` with \`compressor: powerSgd(2), errorFeedback: true\``;
+      const advice = unmatched.count <= MAX_STATISTICS ? SINGLE_NUMBERS : LOW_RANK;
+      const text = `the message of ${rows} × ${columns} values${place} has the shape of neither the model nor a layer, and is assumed to grow in proportion to the model in \`gradient\`, so ${charged}; ${advice}`;
       found.push(warningNote('training/scaled-message', text, data));
     }
     const dense = [...resized].find((origin) => !compressed.has(origin));

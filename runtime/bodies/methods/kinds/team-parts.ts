@@ -16,8 +16,8 @@ import { asFinding } from '../../finding.ts';
 import { checkedBody } from '../checks/check-body.ts';
 import { createDryRun } from '../checks/dry-run.ts';
 import { checkLimits, costsOfBody } from '../costs/body-costs.ts';
-import { allIn, type Program, type Variable } from '../program.ts';
-import { readBy } from '../reads.ts';
+import type { Variable } from '../program.ts';
+import { readsStep } from '../reads.ts';
 import { type KindOf, setInput, type Values } from '../run/machine.ts';
 import { startProgram } from '../run/start-program.ts';
 import { createBodyInstance } from '../state/carry-state.ts';
@@ -30,12 +30,6 @@ function hostOf({ nWorkers, dimension, layers, random, sharedRandom }: TeamSetti
   const part = { index: 0, rows: dimension, columns: 1 };
   const stream: Host['stream'] = (_purpose, _worker, isShared) => (isShared && sharedRandom ? sharedRandom() : random);
   return { nWorkers, dimension, layers: blocks, stream, step: 0, part };
-}
-
-function readsStep({ instructions, variables, inputs }: Program): boolean {
-  const step = inputs.get('step');
-  if (!step || step.isParameter) return false;
-  return allIn(instructions).some((one) => readBy(one, variables).includes(step));
 }
 
 /** The instance runs the body with a vector as its `result`, which starts at 0. */

@@ -7,6 +7,7 @@
  */
 import type { State } from '../../../api/method.ts';
 import { allIn } from '../program.ts';
+import { readsStep } from '../reads.ts';
 import { emptyValues, type Machine, setInput, type Values } from '../run/machine.ts';
 import { isTensor } from '../tensor.ts';
 
@@ -45,6 +46,13 @@ function holdsMemory(name: string, vector: Float64Array): boolean {
   // The count behind `Aggregator.unfinished` is only reported.
   return vector.length > 0 && !name.endsWith('unfinished');
 }
+
+/** Whether this is the state of a body that reads `step`. */
+export const isOfCountingBody = (state: State): boolean =>
+  Object.values(state).some((vector) => {
+    const instance = instances.get(vector);
+    return instance !== undefined && readsStep(instance.running.machine.program);
+  });
 
 const statesOf = ({ program }: Machine) => allIn(program.instructions).filter((one) => one.do === 'once');
 

@@ -62,6 +62,15 @@ export function warnOfCountedCalls(category: string): void {
   );
 }
 
+export function warnOfCountPerIteration(subject: string, statement: string): void {
+  add(
+    warningNote(
+      'method/step-counts-calls',
+      `the \`step\` of ${subject}, and so its schedule, advances once for the whole loop around \`${statement}\`, not in each iteration; to state which you mean, compute the rate in the body from a parameter \`rate: schedule\`, as in \`sgd(lr * rate(step))\`, or \`sgd(lr * rate(5 * step + k))\` in \`for k in 0 ..< 5\``,
+    ),
+  );
+}
+
 /** `cause` completes "whenever". */
 export function warnOfLostState(subject: string, statement: string, cause: string, advice = CALL_FOR_EACH): void {
   add(

@@ -3,7 +3,12 @@ import { allIn, type InstructionOf, type Program } from '../program.ts';
 import { type Machine, withoutIteration } from '../run/machine.ts';
 import type { StateObserver } from '../words/word.ts';
 import { feedbackDepths } from './feedback-loops.ts';
-import { warnOfLostState, warnOfStatePerCall, warnOfStatePerIteration } from './state-notes.ts';
+import {
+  warnOfCountPerIteration,
+  warnOfLostState,
+  warnOfStatePerCall,
+  warnOfStatePerIteration,
+} from './state-notes.ts';
 
 type Call = InstructionOf<'call'>;
 
@@ -54,17 +59,23 @@ export function createStateObserver(call: Call, machine: Machine): StateObserver
     if (other) warnOfStatePerCall(subject, [statement(other.call), statement()], call.word.calls === 'optimizer');
   }
 
+  /** Whether another iteration of a loop that feeds the result back has reported before. */
+  function isRepeated(): boolean {
+    const { program, pass } = machine;
+    const keys =
+      pass === 0 ? [] : feedbackDepths(program, call).map((depth) => `${depth} ${withoutIteration(pass, depth)}`);
+    for (const key of keys) if (!firstPasses.has(key)) firstPasses.set(key, pass);
+    return keys.some((key) => firstPasses.get(key) !== pass);
+  }
+
   return {
     onState(subject) {
-      const { program, pass } = machine;
       machine.callsRemember = true;
       checkOtherCalls(subject);
-      for (const depth of pass === 0 ? [] : feedbackDepths(program, call)) {
-        const key = `${depth} ${withoutIteration(pass, depth)}`;
-        if (!firstPasses.has(key)) firstPasses.set(key, pass);
-        else if (firstPasses.get(key) !== pass)
-          warnOfStatePerIteration(subject, statement(), call.word.calls === 'optimizer');
-      }
+      if (isRepeated()) warnOfStatePerIteration(subject, statement(), call.word.calls === 'optimizer');
+    },
+    onCount(subject) {
+      if (isRepeated()) warnOfCountPerIteration(subject, statement());
     },
     onLoss: (subject, cause, advice) => warnOfLostState(subject, statement(), cause, advice),
   };

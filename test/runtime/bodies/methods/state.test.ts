@@ -11,6 +11,7 @@ aggregator clipping(radius: positive) {
   result = center
 }
 optimizer heavy(lr: positive) { state m = 0  m = 0.5 * m + gradient  x = x - lr * m }
+optimizer decayed(lr: positive) { x = x - lr / (step + 1) * gradient }
 compressor warmUp { result = if step < 2 then v else v / 2  bits = 32 * dimension }`;
 
 /** One run for each body. They have the parameter `inner`. */
@@ -95,6 +96,17 @@ describe('a hidden state', () => {
         undefined,
       'let g = average(gradientAt(x))  let top = largest(g, 50%)  for b in 0 .. 1 { let mask = if b == 0 then top else 1 - top  x = inner(x, mask * g) }':
         undefined,
+    }),
+  );
+
+  itLong('has a warning if a schedule advances once for a whole loop', () =>
+    assertNotes({
+      [`for k in 0 ..< 2 { x = sgd(0.1, schedule: cosine(steps: 12))(x, ${gradient}) }  x = average(x)`]:
+        /`step` of `sgd`.*once for the whole loop/,
+      [`for k in 0 ..< 2 { x = decayed(0.1)(x, ${gradient}) }  x = average(x)`]: /`step` of `decayed`/,
+      [`for k in 0 ..< 2 { x = sgd(0.1 * cosine(steps: 12)(2 * step + k))(x, ${gradient}) }  x = average(x)`]:
+        undefined,
+      'let g = average(gradientAt(x))  for each layer { x = decayed(0.1)(x, g) }': undefined,
     }),
   );
 

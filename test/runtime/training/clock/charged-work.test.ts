@@ -61,6 +61,14 @@ describe('the charged size', () => {
     assert.deepEqual(having(runs, /neither the model nor a layer.*charged 14 MB per step/), [false, true]);
   });
 
+  itLong('of a few statistics has a warning whose advice gives 4 B for each', async () => {
+    const bodies = `optimizer packed { x = x * average(vector([worker, 1]))[1] }
+      optimizer single { x = x * average(worker) / average(worker + 1) }`;
+    const times = { packed: 1.5 * 2e-3, single: 1.5 * 8e-9 };
+    const runs = await assertTimes(`net with rule across workers(4, gradient: 236 MB) ${ON_LAN}`, times, bodies);
+    assert.deepEqual(having(runs, /send each as a single number/), [true, false]);
+  });
+
   itLong('has a warning if `bits` ignores the stated model', async () => {
     const teams = [
       'gradient: 1 GB, compressor: keep(10)',
