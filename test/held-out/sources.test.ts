@@ -4,8 +4,9 @@ import { parquetWriteBuffer } from 'hyparquet-writer';
 import { createAnalyzer } from '../../language/analyze.ts';
 import { notesOf } from '../../runtime/base/notes/note.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { zip } from '../runtime/plugins/datasets/zip.ts';
 import { itLong } from '../size.ts';
-import { run } from './project.ts';
+import { run, tableOf } from './project.ts';
 
 /** The labels 1, 2 and 4 take turns, so three workers get one each from `split: dealt`. */
 const LABELS = Array.from({ length: 60 }, (_, i) => [1, 2, 4][i % 3]);
@@ -14,8 +15,11 @@ const BITS = ROWS.map(([a, b]) => [Number(a > 1), Number(b > 1)]);
 
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-function npy(values: Float64Array | Uint8Array, shape: readonly number[]): Uint8Array {
-  const type = values instanceof Uint8Array ? '|u1' : '<f8';
+function npy(
+  values: Float64Array | Uint8Array,
+  shape: readonly number[],
+  type = values instanceof Uint8Array ? '|u1' : '<f8',
+): Uint8Array {
   const header = `${`{'descr': '${type}', 'fortran_order': False, 'shape': (${shape.join(', ')},), }`.padEnd(117)}\n`;
   return Uint8Array.of(
     0x93,
@@ -29,11 +33,30 @@ function npy(values: Float64Array | Uint8Array, shape: readonly number[]): Uint8
   );
 }
 
+const ANIMALS = ['cat', 'dog', 'fox'];
+const CORNERS = [1, 0, 0, 0, 1, 0, 0, 0, 1];
+
 const columns = [0, 1].map((j) => ({ name: 'ab'[j], data: ROWS.map((row) => row[j]) }));
 const FILES: Readonly<Record<string, Uint8Array>> = {
   't.csv': encode(['a,b,y', ...ROWS.map((row, i) => [...row, LABELS[i]].join())].join('\n')),
   't.parquet': new Uint8Array(parquetWriteBuffer({ columnData: [...columns, { name: 'y', data: LABELS }] })),
   't.libsvm': encode(ROWS.map(([a, b], i) => `${LABELS[i]} 1:${a} 2:${b}`).join('\n')),
+  'animals.npz': zip({
+    'x_train.npy': npy(Float64Array.from(CORNERS), [3, 3]),
+    'y_train.npy': npy(encode(ANIMALS.join('')), [3], '|S3'),
+    'x_test.npy': npy(Float64Array.from(CORNERS.slice(3)), [2, 3]),
+    'y_test.npy': npy(encode('dog\0fox\0'), [2], '|S4'),
+  }),
+  'mixed.npz': zip({
+    'x_train.npy': npy(Uint8Array.of(255, 0, 0, 255), [2, 2]),
+    'y_train.npy': npy(Float64Array.of(0, 1), [2]),
+    'x_test.npy': npy(Float64Array.of(255, 0, 0, 255), [2, 2]),
+    'y_test.npy': npy(Float64Array.of(1, 2), [2]),
+  }),
+  'counted.npy': npy(
+    Float64Array.from(LABELS, (_, i) => i % 3),
+    [60],
+  ),
   'x.npy': npy(Float64Array.from(ROWS.flat()), [60, 2]),
   'y.npy': npy(Float64Array.from(LABELS), [60]),
   'bits.npy': npy(Uint8Array.from(BITS.flat()), [60, 2]),
@@ -129,6 +152,11 @@ describe('arrays', () => {
     assert.match(counts.description, /divided by 255, although the largest is 3/);
   });
 
+  it('keep the counts 0, 1 and 2 in a regression', async () => {
+    const regression = (more: string) => outcomeOf(`leastSquares(${arrays('x', 'counted', more)})`);
+    assert.deepEqual(await regression(''), await regression(', labelType: real'));
+  });
+
   it('keep whole prices with the argument that their warning names', async () => {
     const network = (more: string) => outcomeOf(`twoLayerNetwork(${arrays('x', 'prices', more)})`);
     assert.ok((await network('')).codes.includes('problem/guessed-classes'));
@@ -136,5 +164,34 @@ describe('arrays', () => {
     const real = await outcomeOf(`linear(${arrays('x', 'y', ', labelType: real')})`);
     const table = await outcomeOf(`linear(${TABLE.replace(')', ', labels: real)')})`);
     assert.deepEqual([real.loss, real.codes], [table.loss, []]);
+  });
+});
+
+describe('arrays of words', () => {
+  const experimentOf = async (problem: string) => {
+    const text = `experiment e { train ${problem} with sgd(0.3) for 20 steps }`;
+    const { issues, planned } = await analyze(text, 'file:///e.syncline');
+    return { issues, experiment: planned?.plan.experiments[0] };
+  };
+
+  it('keep their names, also if the test labels lack a class', async () => {
+    const { experiment } = await experimentOf('softmaxRegression(fromArrays("./animals.npz"))');
+    assert.ok(experiment);
+    const { label, prediction } = tableOf(experiment, 'predictions');
+    assert.deepEqual([label, prediction], [ANIMALS.slice(1), ANIMALS.slice(1)]);
+  });
+
+  it('are no real labels', async () => {
+    const { issues } = await experimentOf('leastSquares(fromArrays("./animals.npz", labelType: real))');
+    assert.match(issues[0].message, /expected a number for each label, found words/);
+  });
+});
+
+describe('test arrays', () => {
+  it('warn of another scale, of a class without training samples, and of an interval that has no effect', async () => {
+    const { codes, description } = await outcomeOf('softmaxRegression(fromArrays("./mixed.npz", judged: 3))');
+    assert.match(description, /`x_train` are divided by 255, but the numbers of `x_test` are not/);
+    assert.match(description, /the class `2` has only test samples/);
+    assert.deepEqual(codes, ['train/no-effect']);
   });
 });

@@ -19,6 +19,10 @@ const FILES = {
   'sorted.csv': tableOf('x,y', (i) => [noise(i), i < 150 ? 'no' : 'yes']),
   'city.csv': tableOf('area,rooms,y', (i) => [60 + 10 * Number(noise(i)), noise(2 * i), noise(3 * i)]),
   'town.csv': tableOf('area,rooms,y', (i) => [90 + 10 * Number(noise(i)), noise(2 * i), noise(3 * i)]),
+  'months.csv': tableOf('month,y', (i) => ['abcdefghijkl'[i % 12], noise(i)]),
+  'cases.csv': tableOf('x,y', (i) => [noise(i), i % 20 === 0 ? 'case' : 'control']),
+  'integers.csv': tableOf('x,y', (i) => [noise(i), 1 + (i % 3)]),
+  'decimals.csv': tableOf('x,y', (i) => [noise(i), `${2 + (i % 3)}.0`]),
   'clients.csv': tableOf('site,x,y', (i) => ['abc'[i % 3], noise(i), i % 2]),
 };
 
@@ -144,4 +148,55 @@ describe('the checker compares data where two parts meet:', () => {
     assert.deepEqual(await codesOf('level with sgd(0.1) across workers(3)', written), ['problem/unused-clients']);
     assert.deepEqual(await codesOf('level(split: shared) with sgd(0.1) across workers(3)', written), []);
   });
+});
+
+describe('rare outcomes that only some workers get', () => {
+  for (const [file, evidence] of [
+    ['months', /`month=\w+` is above its mean in 33 %/],
+    ['cases', /20 % of the samples of worker 0 have the class `case`, against 5 %/],
+  ] as const) {
+    it(`are reported in a table of ${file}`, async () => {
+      const problem = `twoLayerNetwork(fromCsv("./${file}.csv", judged: 0), split: dealt)`;
+      assert.match((await warningsOf(problem, 'across workers(4)')).join(), evidence);
+    });
+  }
+});
+
+describe('a pretraining', () => {
+  const codesOf = async (now: string, before: string): Promise<readonly string[]> => {
+    const problem = `pretrained(softmaxRegression(${now}), sgd(0.1), 1, softmaxRegression(${before}))`;
+    const { issues } = await checked(`${problem} with sgd(0.1) for 1 steps`, FILES);
+    return issues.map(({ code }) => code);
+  };
+
+  it('matches the class 2 with the class 2.0', async () => {
+    const codes = await codesOf('fromCsv("./decimals.csv", judged: 0)', 'fromCsv("./integers.csv", judged: 0)');
+    assert.deepEqual(codes, ['problem/other-encoding']);
+  });
+
+  it('needs the same kernel features', async () => {
+    assert.deepEqual(await codesOf('kernelFeatures(iris)', 'kernelFeatures(iris, gamma: 5)'), [
+      'problem/other-encoding',
+    ]);
+    assert.deepEqual(await codesOf('kernelFeatures(iris)', 'kernelFeatures(iris, gamma: 0.25)'), []);
+  });
+});
+
+describe('a written loss on two classes', () => {
+  for (const [loss, kind] of [
+    ['log(1 + exp(z)) - y * z', 'classification loss'],
+    ['(z - y) ^ 2', 'regression loss'],
+    ['max(0, 1 - (2 * y - 1) * z)', undefined],
+  ]) {
+    it(`${loss} has the kind ${kind}`, async () => {
+      const own = `problem own(data: dataset) {
+  state w = zeros(featureCount(data))
+  let z = features(data, batch: 0) @ w
+  let y = labels(data, batch: 0)
+  loss = mean(${loss})
+}`;
+      const experiment = await planned('own(fromCsv("./sorted.csv")) with sgd(0.1) for 1 steps', FILES, own);
+      assert.equal(run(experiment).runs[0].lossKind, kind);
+    });
+  }
 });

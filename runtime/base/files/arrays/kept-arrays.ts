@@ -16,22 +16,25 @@ const START = 'arrays ';
 declare function atob(text: string): string;
 declare function btoa(text: string): string;
 
-type Details = Pick<NumberArray, 'name' | 'sides'>;
+type Details = Pick<NumberArray, 'name' | 'sides' | 'words'>;
 
 /** Names that say the same as the positions are details, so that they do not change the ids of points. */
 export function keptText(arrays: readonly NumberArray[]): string {
   const isPositional =
     arrays.length <= 2 &&
     arrays.every((array) => meaningOf(array.name).role !== (sampleSize(array) > 1 ? 'labels' : 'samples'));
-  const kept = arrays.map(({ name, sides: _, ...array }) => {
+  // Words only change the numbers of a run if they match test labels to training labels.
+  const matchesWords = arrays.some(({ name, words }) => words && (meaningOf(name).part ?? 'train') !== 'train');
+  const kept = arrays.map(({ name, sides: _, words, ...array }) => {
     const size = bytesOf(array.type) * sampleSize(array);
     const n = Math.min(array.nSamples, Math.floor(MOST_BYTES / size));
     const first = n < array.nSamples ? { shape: [n, ...array.shape.slice(1)] } : {};
     const content = btoa(binaryText(array.content.subarray(0, n * size)));
-    return { ...array, ...first, content, ...(!isPositional && { name }) };
+    return { ...array, ...first, content, ...(!isPositional && { name }), ...(matchesWords && { words }) };
   });
-  const details = arrays.map(({ name, sides }): Details => ({ name, sides }));
-  return START + JSON.stringify(kept) + (arrays.some(({ name }) => name) ? DETAILS + JSON.stringify(details) : '');
+  const details = arrays.map(({ name, sides, words }): Details => ({ name, sides, ...(!matchesWords && { words }) }));
+  const hasDetails = arrays.some(({ name, words }) => name || words);
+  return START + JSON.stringify(kept) + (hasDetails ? DETAILS + JSON.stringify(details) : '');
 }
 
 /**

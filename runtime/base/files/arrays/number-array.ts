@@ -18,6 +18,8 @@ export interface NumberArray {
   readonly name?: string;
   /** For images that `shape` flattens to rows: height, width and channels. */
   readonly sides?: readonly number[];
+  /** For an array of words: the different words in their order. Its numbers are indices into them. */
+  readonly words?: readonly string[];
   /** Why it has no numbers, and how to write it instead. Only an error if the array is needed. */
   readonly unreadable?: readonly [message: string, hint?: string];
 }
@@ -33,10 +35,11 @@ export const bytesIn = ({ buffer, byteOffset, byteLength }: ArrayBufferView): Ui
   new Uint8Array(buffer, byteOffset, byteLength);
 
 /** Words are numbered in their order, and missing values are NaN. */
-export function numbered(values: readonly unknown[]): Float64Array {
+export function numbered(values: readonly unknown[]): Pick<NumberArray, 'content' | 'words'> {
   const words = [...new Set(values.filter((value) => typeof value === 'string'))].sort();
   const places = new Map<unknown, number>(words.map((word, i) => [word, i]));
-  return Float64Array.from(values, (value) => places.get(value) ?? Number(value ?? Number.NaN));
+  const numbers = Float64Array.from(values, (value) => places.get(value) ?? Number(value ?? Number.NaN));
+  return { content: bytesIn(numbers), ...(words.length > 0 && { words }) };
 }
 
 const VIEWS = {

@@ -1,7 +1,7 @@
 /** Reads an array in the format NPY of NumPy: numbers by rows or by columns, or a list of words. */
 import { binaryText } from '../../text/binary-text.ts';
 import { UnreadableFile } from '../unreadable-file.ts';
-import { bytesIn, bytesOf, type NumberArray, type NumberType, numbered, productOf } from './number-array.ts';
+import { bytesOf, type NumberArray, type NumberType, numbered, productOf } from './number-array.ts';
 
 export const isNpy = (bytes: Uint8Array): boolean => binaryText(bytes.subarray(0, 6)) === '\x93NUMPY';
 
@@ -25,8 +25,7 @@ export function readNpy(bytes: Uint8Array): { readonly array: NumberArray; reado
     const words = Array.from({ length: nSamples }, (_, i) =>
       wordIn(stored.subarray(i * size, (i + 1) * size), letter, isLittle),
     );
-    const content = bytesIn(numbered(words));
-    return { array: { shape, type: 'f8', content, isLittle: true, nSamples }, end: start + stored.length };
+    return { array: { shape, type: 'f8', ...numbered(words), isLittle: true, nSamples }, end: start + stored.length };
   }
   const found = head.includes("'|O'") ? 'Python objects' : /'descr':\s*\[/.test(head) ? 'records' : 'other values';
   const unreadable = [
@@ -66,7 +65,7 @@ function byRows(stored: Uint8Array, shape: readonly number[], size: number): Uin
 
 /** `S` has a byte per character, `U` four. */
 function wordIn(bytes: Uint8Array, letter: 'U' | 'S', isLittle: boolean): string {
-  if (letter === 'S') return binaryText(bytes);
+  if (letter === 'S') return binaryText(bytes).replace(/\0+$/, '');
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const codes = Array.from({ length: bytes.length / 4 }, (_, i) => Math.min(view.getUint32(4 * i, isLittle), 0x10ffff));
   return codes

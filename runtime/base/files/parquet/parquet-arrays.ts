@@ -43,7 +43,7 @@ export async function parquetArrays(file: ParquetFile): Promise<readonly NumberA
   }
   for (const { name } of columns.filter((one) => first[one.name] === null || typeof first[one.name] !== 'object')) {
     const values = (await rows(0, nRows, [name])).map((row) => row[name]);
-    arrays.push({ ...common, type: 'f8', shape: [nRows], content: bytesIn(numbered(values)), name });
+    arrays.push({ ...common, type: 'f8', shape: [nRows], ...numbered(values), name });
   }
   return arrays;
 }

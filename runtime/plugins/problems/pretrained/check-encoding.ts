@@ -28,7 +28,7 @@ function ofFeatures(now: Encoding, earlier: Encoding): Mismatch | undefined {
   const [own, other] = [now, earlier].map((all) => all.flatMap(({ scaling }) => scaling ?? []).join(' and '));
   if (own !== other) {
     const what = `the pretraining has ${other || 'no `scale`'}, and the run ${own || 'no `scale`'}`;
-    return [what, 'give both data sets the same `scale`'];
+    return [what, 'prepare both data sets with the same arguments'];
   }
   const [features, trained] = [now, earlier].map((all) => all.find((one) => one.features)?.features);
   if (!features || !trained || features.length !== trained.length) return undefined;
@@ -58,12 +58,15 @@ function ofScales(features: readonly FeatureSchema[], trained: readonly FeatureS
   return [what, hint];
 }
 
+/** One file can write the label 2 as `2.0`. */
+const plainLabel = (label: string): string => label.replace(/^\+?(-?\d+)(?:[.,]0*)?$/, '$1');
+
 function ofLabels(now: DatasetSchema, earlier: DatasetSchema): Mismatch | undefined {
-  const { classes = [] } = now;
+  const [classes, trained] = [now, earlier].map((schema) => schema.classes?.map(plainLabel) ?? []);
   // Other classes are what a transfer is about, but a class that both have must keep its output.
-  const moved = classes.find((label, index) => ![-1, index].includes(earlier.classes?.indexOf(label) ?? -1));
+  const moved = classes.find((label, index) => ![-1, index].includes(trained.indexOf(label)));
   if (moved !== undefined) {
-    const what = `the class \`${moved}\` has the index ${earlier.classes?.indexOf(moved)} in the pretraining, and ${classes.indexOf(moved)} in the run`;
+    const what = `the class \`${moved}\` has the index ${trained.indexOf(moved)} in the pretraining, and ${classes.indexOf(moved)} in the run`;
     return [what, 'list the classes in the same order, with `prepared(data, classes: [...])`'];
   }
   const [own, other] = [now, earlier].map(({ label = '', labelCenter, labelFactor = 1 }) => ({

@@ -76,7 +76,11 @@ function aboveMean(groups: readonly SampleGroup[], numberOf: Outcome): Outcome {
   return (group, row) => (numberOf(group, row) > mean ? 1 : 0);
 }
 
-/** `distance` is the total variation distance from the whole, as the mean over the judged parts. */
+/**
+ * `distance` is the total variation distance from the whole, as the mean over the judged parts. Parts with one outcome each
+ * have the distance `1 - sum p^2`, which is 0.5 for two equal shares p, but only 0.15 for the indicator of a month. So that
+ * rare outcomes count too, the distance is scaled up until such parts have at least 0.5.
+ */
 function compare(groups: readonly SampleGroup[], nJudged: number, nOutcomes: number, outcomeOf: Outcome) {
   const total = groups.reduce((sum, group) => sum + sizeOf(group), 0);
   const whole = new Float64Array(nOutcomes);
@@ -101,9 +105,10 @@ function compare(groups: readonly SampleGroup[], nJudged: number, nOutcomes: num
   }
   const d = groups.length * Math.max(1, whole.filter((count) => count > 0).length - 1);
   const { part, outcome } = largest;
+  const ofPureParts = 1 - whole.reduce((sum, count) => sum + (count / total) ** 2, 0);
   return {
     logChance: g > d ? d * (1 + Math.log(g / d)) - g : 0,
-    distance,
+    distance: distance > 0 ? distance / Math.min(1, 2 * ofPureParts) : 0,
     outcome,
     shareOf: (shown: number): Difference => ({
       part,

@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { deflateRawSync, gzipSync } from 'node:zlib';
+import { gzipSync } from 'node:zlib';
 import { keptText } from '../../../../runtime/base/files/arrays/kept-arrays.ts';
 import { readArrays } from '../../../../runtime/base/files/arrays/read-arrays.ts';
-import { crc32 } from '../../../../runtime/base/files/crc32.ts';
 import { withoutDetails } from '../../../../runtime/base/files/large-files.ts';
 import { unpack } from '../../../../runtime/base/files/unpack.ts';
 import { samplesOf } from '../../../../runtime/plugins/datasets/from-arrays/samples.ts';
 import { itLong } from '../../../size.ts';
 import { checked, samplesOf as samplesInText } from './data-file.ts';
+import { zip } from './zip.ts';
 
 const IMAGES = [0, 51, 102, 153, 204, 255, 0, 51, 102, 153, 204, 255];
 const LABELS = [7, 3, 7];
@@ -30,36 +30,6 @@ function npy(descr: string, shape: readonly number[], content: Buffer): Buffer {
   const size = Buffer.alloc(2);
   size.writeUInt16LE(padded.length);
   return Buffer.concat([Buffer.from('\x93NUMPY\x01\x00', 'latin1'), size, Buffer.from(padded), content]);
-}
-
-/** A ZIP archive as `numpy.savez_compressed` writes it. */
-function zip(files: Readonly<Record<string, Buffer>>): Buffer {
-  const [parts, directory]: Buffer[][] = [[], []];
-  let at = 0;
-  for (const [name, content] of Object.entries(files)) {
-    const packed = deflateRawSync(content);
-    const local = Buffer.alloc(30);
-    local.writeUInt32LE(0x04034b50);
-    local.writeUInt16LE(8, 8);
-    local.writeUInt16LE(name.length, 26);
-    const entry = Buffer.alloc(46);
-    entry.writeUInt32LE(0x02014b50);
-    entry.writeUInt16LE(8, 10);
-    entry.writeUInt32LE(crc32(content), 16);
-    entry.writeUInt32LE(packed.length, 20);
-    entry.writeUInt32LE(content.length, 24);
-    entry.writeUInt16LE(name.length, 28);
-    entry.writeUInt32LE(at, 42);
-    directory.push(entry, Buffer.from(name));
-    parts.push(local, Buffer.from(name), packed);
-    at += 30 + name.length + packed.length;
-  }
-  const end = Buffer.alloc(22);
-  end.writeUInt32LE(0x06054b50);
-  end.writeUInt16LE(Object.keys(files).length, 10);
-  end.writeUInt32LE(Buffer.concat(directory).length, 12);
-  end.writeUInt32LE(at, 16);
-  return Buffer.concat([...parts, ...directory, end]);
 }
 
 const textOf = async (file: Buffer): Promise<string> => keptText(readArrays(await unpack(file)));
