@@ -33,7 +33,7 @@ function npy(
   );
 }
 
-const ANIMALS = ['cat', 'dog', 'fox'];
+const ANIMALS = ['cat', 'dog', 'öl'];
 const CORNERS = [1, 0, 0, 0, 1, 0, 0, 0, 1];
 
 const columns = [0, 1].map((j) => ({ name: 'ab'[j], data: ROWS.map((row) => row[j]) }));
@@ -45,7 +45,7 @@ const FILES: Readonly<Record<string, Uint8Array>> = {
     'x_train.npy': npy(Float64Array.from(CORNERS), [3, 3]),
     'y_train.npy': npy(encode(ANIMALS.join('')), [3], '|S3'),
     'x_test.npy': npy(Float64Array.from(CORNERS.slice(3)), [2, 3]),
-    'y_test.npy': npy(encode('dog\0fox\0'), [2], '|S4'),
+    'y_test.npy': npy(encode('dog\0öl\0'), [2], '|S4'),
   }),
   'mixed.npz': zip({
     'x_train.npy': npy(Uint8Array.of(255, 0, 0, 255), [2, 2]),

@@ -3,6 +3,8 @@ import { binaryText } from '../../text/binary-text.ts';
 import { UnreadableFile } from '../unreadable-file.ts';
 import { bytesOf, type NumberArray, type NumberType, numbered, productOf } from './number-array.ts';
 
+declare const TextDecoder: new () => { decode(bytes: Uint8Array): string };
+
 export const isNpy = (bytes: Uint8Array): boolean => binaryText(bytes.subarray(0, 6)) === '\x93NUMPY';
 
 /** `end` is the index after its last byte. @throws UnreadableFile */
@@ -63,9 +65,13 @@ function byRows(stored: Uint8Array, shape: readonly number[], size: number): Uin
   return content;
 }
 
-/** `S` has a byte per character, `U` four. */
+/** `S` has the bytes of UTF-8, and `U` four bytes per character. */
 function wordIn(bytes: Uint8Array, letter: 'U' | 'S', isLittle: boolean): string {
-  if (letter === 'S') return binaryText(bytes).replace(/\0+$/, '');
+  if (letter === 'S') {
+    // Bytes that are not UTF-8 stay as they are, so that different words remain different.
+    const text = new TextDecoder().decode(bytes);
+    return (text.includes('\uFFFD') ? binaryText(bytes) : text).replace(/\0+$/, '');
+  }
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const codes = Array.from({ length: bytes.length / 4 }, (_, i) => Math.min(view.getUint32(4 * i, isLittle), 0x10ffff));
   return codes
