@@ -1,7 +1,9 @@
 /** Reads an array in the format NPY of NumPy: numbers by rows or by columns, or a list of words. */
 import { binaryText } from '../../text/binary-text.ts';
 import { UnreadableFile } from '../unreadable-file.ts';
-import { bytesIn, bytesOf, type NumberArray, type NumberType, numbered, productOf } from './number-array.ts';
+import { bytesOf, type NumberArray, type NumberType, numbered, productOf } from './number-array.ts';
+
+declare const TextDecoder: new () => { decode(bytes: Uint8Array): string };
 
 export const isNpy = (bytes: Uint8Array): boolean => binaryText(bytes.subarray(0, 6)) === '\x93NUMPY';
 
@@ -25,8 +27,7 @@ export function readNpy(bytes: Uint8Array): { readonly array: NumberArray; reado
     const words = Array.from({ length: nSamples }, (_, i) =>
       wordIn(stored.subarray(i * size, (i + 1) * size), letter, isLittle),
     );
-    const content = bytesIn(numbered(words));
-    return { array: { shape, type: 'f8', content, isLittle: true, nSamples }, end: start + stored.length };
+    return { array: { shape, type: 'f8', ...numbered(words), isLittle: true, nSamples }, end: start + stored.length };
   }
   const found = head.includes("'|O'") ? 'Python objects' : /'descr':\s*\[/.test(head) ? 'records' : 'other values';
   const unreadable = [
@@ -64,9 +65,13 @@ function byRows(stored: Uint8Array, shape: readonly number[], size: number): Uin
   return content;
 }
 
-/** `S` has a byte per character, `U` four. */
+/** `S` has the bytes of UTF-8, and `U` four bytes per character. */
 function wordIn(bytes: Uint8Array, letter: 'U' | 'S', isLittle: boolean): string {
-  if (letter === 'S') return binaryText(bytes);
+  if (letter === 'S') {
+    // Bytes that are not UTF-8 stay as they are, so that different words remain different.
+    const text = new TextDecoder().decode(bytes);
+    return (text.includes('\uFFFD') ? binaryText(bytes) : text).replace(/\0+$/, '');
+  }
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const codes = Array.from({ length: bytes.length / 4 }, (_, i) => Math.min(view.getUint32(4 * i, isLittle), 0x10ffff));
   return codes
