@@ -10,7 +10,7 @@ const MODELS = readFileSync('test/torch/shared_models.py', 'utf8');
 const IMPORTED_ONCE = ['backbone', 'head', 'freezing', 'hooked', 'wrapped', 'numpy', 'converted'];
 /** Their `data()` changes a global tensor, array or generator. */
 const CHANGED_BY_DATA = ['scaled', 'shifted', 'noisy'];
-const KINDS = [...IMPORTED_ONCE, 'cached', 'guarded', 'pruned', 'teacher', 'lazy', ...CHANGED_BY_DATA];
+const KINDS = [...IMPORTED_ONCE, 'cached', 'guarded', 'pruned', 'teacher', 'initialized', 'lazy', ...CHANGED_BY_DATA];
 
 const experimentOf = (kind: string): string => `experiment ${kind} {
   train fromTorch("./${kind}.py", batch: 0, level: level, vectors: place) with sgd(lr) for 4 steps

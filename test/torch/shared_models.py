@@ -28,6 +28,7 @@ teacher = copy.deepcopy(backbone).requires_grad_(False)
 lazy = nn.LazyBatchNorm1d()
 WEIGHTS = linear(3, 1).weight.detach()
 ARRAY = WEIGHTS.numpy().astype(np.float64)
+INITIALIZER = torch.Generator().manual_seed(1)
 has_head = False
 SCALES = torch.ones(8, 1)
 SHIFTS = np.zeros((8, 1))
@@ -55,6 +56,10 @@ def model(level: int = 1) -> nn.Module:
     if KIND in ("wrapped", "numpy"):
         layer = linear(3, 1)
         layer.weight = nn.Parameter(WEIGHTS if KIND == "wrapped" else torch.from_numpy(ARRAY))
+        return layer
+    if KIND == "initialized":
+        layer = linear(3, 1)
+        layer.weight.data = torch.randn(1, 3, generator=INITIALIZER)
         return layer
     if KIND == "head":
         backbone[3] = nn.Sequential(backbone[3], linear(2, 1))

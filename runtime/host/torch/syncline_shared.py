@@ -93,6 +93,14 @@ def watch_variables(user: types.ModuleType) -> Callable[[], bool]:
     return lambda: any(fingerprint_of(value) != mark for value, mark in watched)
 
 
+def watch_generators(user: types.ModuleType) -> Callable[[], bool]:
+    """Returns a test of whether a generator among the file's own variables has been drawn from since."""
+    numpy = sys.modules.get("numpy")
+    kinds = (random.Random, torch.Generator, *((numpy.random.Generator, numpy.random.RandomState) if numpy else ()))
+    watched = [(value, fingerprint_of(value)) for value in list(vars(user).values()) if type(value) in kinds]
+    return lambda: any(fingerprint_of(value) != mark for value, mark in watched)
+
+
 def tensors_of(layers: Iterable[nn.Module]) -> Iterator[Tensor]:
     for layer in layers:
         own = [*layer.parameters(recurse=False), *layer.buffers(recurse=False), *vars(layer).values()]

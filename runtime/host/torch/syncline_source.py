@@ -19,7 +19,7 @@ from syncline_loss import labels_in, scores_in
 from syncline_model import ModelFile, UserModel
 from syncline_probe import check_modes, check_shared_state
 from syncline_random import seed_all
-from syncline_shared import SharedState, watch_variables
+from syncline_shared import SharedState, watch_generators, watch_variables
 from syncline_state import is_plain
 
 # The number of samples whose labels tell classes from real numbers.
@@ -89,6 +89,13 @@ class UserFile(ModelFile):
         """Whether this import gives the data that a new one would give."""
         is_loaded = self.loaded is not None and self.loaded[0] == arguments_for(self.module.data, arguments)
         return is_loaded or not self.is_changed_by_data
+
+    def create_module(self, arguments: Mapping[str, Any], seed: int, device_seed: int | None = None) -> torch.nn.Module:
+        """Weights from a generator of the file need a new import, because only that knows whether it is seeded."""
+        has_drawn = watch_generators(self.module)
+        module = super().create_module(arguments, seed, device_seed)
+        self.shared.is_for_one_run |= has_drawn()
+        return module
 
     def inputs(self, arguments: Mapping[str, Any]) -> dict[str, str]:
         """What the work so far depends on; see `syncline_inputs.py`."""
