@@ -35,7 +35,10 @@ describe('a final loss that is not finite', () => {
       const [invalid, valid] = [-100, 0.5].map((s) => report.rows.find((row) => row.s === s)?.gradientNorm);
       assert.ok(Number(invalid) < Number(valid));
       assert.deepEqual(report.searches?.[0].best[0].axes ?? rankingOf(report)[0].point, { s: 0.5 });
-      assert.match(String(report.answer?.text), /^The final loss is NaN in 1 of 2 runs, with `s = -100`/);
+      // A search has discarded that trial, so it gets no caution.
+      const answer =
+        line === 'vary' ? /^The final loss is NaN in 1 of 2 runs, with `s = -100`/ : /^Best: .* s = 0\.5\.$/;
+      assert.match(String(report.answer?.text), answer);
     });
 
   it('counts the particles outside the support before any estimate, and the advice works', async () => {

@@ -7,13 +7,13 @@ import type { BoundKind } from '../../../api/descriptor.ts';
 import type { Note } from '../../../api/note.ts';
 import type { Dataset } from '../../../api/oracles.ts';
 import type { Problem, ProblemDescriptor } from '../../../api/problem.ts';
-import { descriptionNote, warningNote } from '../../../base/notes/note.ts';
+import { warningNote } from '../../../base/notes/note.ts';
 import { innermostProblem } from '../../objective/full-batch.ts';
 import { datasetsIn } from './describe-samples.ts';
 import { schemaOf, withSources } from './encoding.ts';
 import { clearDifference, type Difference } from './resemblance.ts';
 
-const CODE = 'data/unlike-whole';
+const warning = (text: string): Note => warningNote('data/unlike-whole', text);
 
 type Data = BoundKind<DatasetDescriptor>;
 
@@ -87,7 +87,7 @@ function noteOnSubset({ name, groups, advice, isOfSource }: PositionalSubset, da
   const difference = differenceOf(groups[0].data, key, () => clearDifference(groups, 1));
   if (!difference) return [];
   const schema = schemaOf(isOfSource ? withSources(data)[1] : data);
-  return [warningNote(CODE, `${name} differ from the whole: ${describe(difference, 'them', schema)}; ${advice}`)];
+  return [warning(`${name} differ from the whole: ${describe(difference, 'them', schema)}; ${advice}`)];
 }
 
 /** Blocks are also chosen in order to keep the differences that a file has, so their note is no warning. */
@@ -102,7 +102,7 @@ function noteOnShares(
   if (!difference) return [];
   const evidence = describe(difference, `the samples of worker ${workers[difference.part]}`, schemaOf(data));
   const text = `\`split: ${split}\` gives the ${workers.length} workers different data: ${evidence}; \`split: shuffled\` gives equal random shares (IID)`;
-  return [(split === 'dealt' ? warningNote : descriptionNote)(CODE, text)];
+  return [{ ...warning(text), role: split === 'dealt' ? 'warning' : 'description' }];
 }
 
 function describe({ feature, label, inPart, inWhole }: Difference, part: string, schema: DatasetSchema): string {

@@ -1,0 +1,45 @@
+/** The places and the quick fixes of the warnings on data that lose their meaning where two parts meet. */
+import { expectFixed, expectIssues } from '../marks.ts';
+
+describe('data that two parts read differently', () => {
+  it('get the indices of the labels that `classes` lists', () =>
+    expectFixed(
+      `
+      let some = prepared(prepared(digits, [1, 2, 3]), classes: [1, 2])
+                                                       ^^^^^^^^^^^^^^^ warning dataset/class-index it selects the labels 2, 3
+      experiment e { train softmaxRegression(some) with sgd(0.1) for 1 steps }`,
+      `
+      let some = prepared(prepared(digits, [1, 2, 3]), classes: [0, 1])
+      experiment e { train softmaxRegression(some) with sgd(0.1) for 1 steps }`,
+    ));
+
+  it('get a `split` for their clients', () =>
+    expectFixed(
+      `
+      let data = fromCsv("./sites.csv", client: "site")
+      experiment e { train softmaxRegression(data) with sgd(0.1) across workers(2) for 1 steps }
+                           ^^^^^^^^^^^^^^^^^^^^^^^ warning problem/unused-clients`,
+      `
+      let data = fromCsv("./sites.csv", client: "site")
+      experiment e { train softmaxRegression(data, split: byClient) with sgd(0.1) across workers(2) for 1 steps }`,
+    ));
+
+  it('keep amounts that were guessed to be classes', () =>
+    expectFixed(
+      `
+      let data = fromArrays("./amounts.idx", labels: "./amounts.idx")
+                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning problem/guessed-classes
+      experiment e { train twoLayerNetwork(data) with sgd(0.001) for 1 steps }`,
+      `
+      let data = fromArrays("./amounts.idx", labels: "./amounts.idx", labelType: real)
+      experiment e { train twoLayerNetwork(data) with sgd(0.001) for 1 steps }`,
+    ));
+
+  it('get a warning at the pretraining if its scale differs', () =>
+    expectIssues(`
+      problem raw = softmaxRegression(iris(standardized: false))
+      problem tuned = pretrained(softmaxRegression(iris), sgd(0.01), 2, before: raw)
+                                                                        ^^^^^^^^^^^ warning problem/other-encoding
+      experiment e { train tuned with sgd(0.1) for 1 steps }
+    `));
+});
