@@ -42,8 +42,9 @@ const NEIGHBOURS: Readonly<Record<string, string>> = {
   'memory:/rents.csv': `Id,area,rent\n${Array.from({ length: 30 }, (_, i) => `${i + 1},${i % 7},${500.5 + (i % 7)}\n`).join('')}`,
   'memory:/stars.csv': 'price,stars\n2.5,1\n1.5,3\n4.5,5\n0.5,1\n7.5,3\n3.5,5\n',
   'memory:/sites.csv': 'site,x,y\na,1,p\nb,2,q\na,4,q\nb,3,p\n',
-  // An IDX file with the 30 bytes 0, 3, 6 and so on.
+  // IDX files with the 30 labels 0, 3, 6 and so on, and with two bytes for each.
   'memory:/amounts.idx': `\0\0\x08\x01\0\0\0\x1e${String.fromCharCode(...Array.from({ length: 30 }, (_, i) => 3 * i))}`,
+  'memory:/pairs.idx': `\0\0\x08\x02\0\0\0\x1e\0\0\0\x02${'dx'.repeat(30)}`,
   'memory:/xyz.csv': 'x,y,z\n1,0,a\n2,1,b\n',
   'memory:/sum.csv': 'size,time\n1,2\nTotal,2\n',
   'memory:/duration.csv': 'size,duration\n1,2\n',
@@ -62,7 +63,7 @@ const analyzeText = createAnalyzer(
     return NEIGHBOURS[uri] ?? exampleFile(uri.split('/').pop() ?? '');
   },
   async (uri) => {
-    if (uri === 'memory:/amounts.idx') return Buffer.from(NEIGHBOURS[uri], 'latin1');
+    if (uri.endsWith('.idx') && uri in NEIGHBOURS) return Buffer.from(NEIGHBOURS[uri], 'latin1');
     return uri.endsWith('.py') ? Buffer.of() : exampleBytes(uri);
   },
 );

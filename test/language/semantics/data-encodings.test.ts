@@ -27,11 +27,11 @@ describe('data that two parts read differently', () => {
   it('keep amounts that were guessed to be classes', () =>
     expectFixed(
       `
-      let data = fromArrays("./amounts.idx", labels: "./amounts.idx")
-                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning problem/guessed-classes
+      let data = fromArrays("./pairs.idx", labels: "./amounts.idx")
+                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning problem/guessed-classes
       experiment e { train twoLayerNetwork(data) with sgd(0.001) for 1 steps }`,
       `
-      let data = fromArrays("./amounts.idx", labels: "./amounts.idx", labelType: real)
+      let data = fromArrays("./pairs.idx", labels: "./amounts.idx", labelType: real)
       experiment e { train twoLayerNetwork(data) with sgd(0.001) for 1 steps }`,
     ));
 
