@@ -16,7 +16,10 @@ export interface Correction {
   affects(experiment: Experiment, kinds: readonly PlannedKind[]): boolean;
   /** The same for a report in JSON, which has no plan. Absent if such a report cannot tell. */
   affectsReport?(report: ExperimentReport): boolean;
-  /** Continues "This result of Syncline 0.11.0 may be wrong: ". It says what was wrong, and what to do. */
+  /**
+   * Continues "This result of Syncline 0.11.0 may be wrong: ". It says what was wrong and what to do, in one
+   * sentence, because the panel shows further ones below the plot.
+   */
   readonly advice: string;
 }
 
@@ -57,7 +60,7 @@ export const CORRECTIONS: readonly Correction[] = [
           (run.workers || !isFullBatch(kind)),
       ),
     affectsReport: (report) => report.searches !== undefined && hasMetric(report, 'diverged'),
-    advice: 'a search could overwrite the training samples of its later trials. Run the search again.',
+    advice: 'a search could overwrite the training samples of its later trials, so run the search again.',
   },
   {
     releases: ['0.1.0', '0.13.0'],
@@ -65,7 +68,7 @@ export const CORRECTIONS: readonly Correction[] = [
       kinds.some(({ kind, body }) => !body && (kind === 'energyNetwork' || kind === 'scaledEnergy')),
     affectsReport: (report) => hasMetric(report, 'divergence') && hasMetric(report, 'normalDivergence', 'theta'),
     advice:
-      'the `loss` of an energy model was off by a constant that depends on `grid` and `base`. Read `divergence`, which is right, or run it again.',
+      'the `loss` of an energy model was off by a constant that depends on `grid` and `base`; read `divergence`, which is right, or run it again.',
   },
   {
     releases: ['0.1.0', '0.13.0'],
@@ -77,13 +80,13 @@ export const CORRECTIONS: readonly Correction[] = [
           category === 'workload' && (mayBe(precision, 'bf16') || mayBe(precision, 'fp16')),
       ),
     advice:
-      'compressors saw only half the weights of a model in `bf16` or `fp16`, so times and bytes were too low. Run it again.',
+      'compressors saw only half the weights of a model in `bf16` or `fp16`, so times and bytes were too low; run it again.',
   },
   {
     releases: ['0.1.0', '0.13.0'],
     affects: (_, kinds) =>
       kinds.some(timesOneSample) && kinds.some(({ kind, args }) => kind === 'network' && !isLiteral(args.batch, 1)),
     advice:
-      'unless `samples` was written, the `accelerator` of the workers timed one sample instead of their batch. Run its file again.',
+      'unless `samples` was written, the `accelerator` of the workers timed one sample instead of their batch; run it again.',
   },
 ];
