@@ -190,7 +190,7 @@ describe('the results in a small panel', () => {
   it('keep the warning visible, fold the details with a count, and have the title once', async () => {
     assert.doesNotMatch(await panel.locator('.lead').innerText(), /\. /);
     await panel.locator('header .warnings', { hasText: 'at an end of their range' }).waitFor();
-    assert.deepEqual(await panel.locator('.fold > summary').allTextContents(), ['Search details 12', 'Notes 4']);
+    assert.deepEqual(await panel.locator('.fold > summary').allTextContents(), ['Search details 12', 'Notes 5']);
     assert.equal(await panel.locator('.fold[open]').count(), 0);
     await panel.locator('.notes li', { hasText: 'dense.libsvm' }).waitFor({ state: 'attached' });
     const titles = await panel.locator('h1, h2:not(.visually-hidden)').allTextContents();
