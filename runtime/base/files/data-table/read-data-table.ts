@@ -159,13 +159,23 @@ function remarkOn(rows: readonly TableRow[], what: string): string[] {
   return [`line ${rows[0].line} ${rows.length > 1 ? `and ${rows.length - 1} more are` : 'is'} skipped as ${what}`];
 }
 
+/**
+ * A float32 column stores `-999.9` as -999.9000244140625. If the rounding gives an ordinary integer, as 100,000,000 for
+ * `99999999`, that could be a true value.
+ */
+function withSinglePrecision(mark: number): readonly number[] {
+  const single = Math.fround(mark);
+  return Number.isSafeInteger(single) ? [mark] : [mark, single];
+}
+
 /** The mark `-999` also matches `-999.0`. */
 function withoutMarks(column: TableColumn, marks: ReadonlySet<string>): TableColumn {
   if (marks.size === 0) return column;
   const { unit, isPartOfName, numbers } = column;
   const values = [...marks]
     .filter(numberCellIn)
-    .map((mark) => inBaseUnits(Number(mark.replace(',', '.')), isPartOfName ? undefined : unit));
+    .flatMap((mark) => withSinglePrecision(Number(mark.replace(',', '.'))))
+    .map((mark) => inBaseUnits(mark, isPartOfName ? undefined : unit));
   const isMarked = (value: number | undefined): boolean => value !== undefined && values.includes(value);
   return withValues(
     column,
