@@ -11,13 +11,18 @@ const LOSS = /^(?:loss|testLoss|validationLoss|ownLoss|suboptimality)$/;
 
 const kindOf = ({ runs }: FinishedPoint): string | undefined => runs[0]?.lossKind;
 
-/** The kinds that a written loss can have, of which only its labels are known. */
+const SQUARED = ['squared error', 'summed squared error'];
+const QUADRATIC = 'loss that grows like the squared error';
+const REGRESSION = [...SQUARED, QUADRATIC, 'loss that grows like the absolute error'];
+
+const ofStandardized = (kind: string): string => `${kind} of standardized labels`;
+
+/** The kinds that a written loss can have, of which only its labels and perhaps its growth are known. */
 const POSSIBLE: Readonly<Record<string, readonly string[]>> = {
-  'regression loss': ['squared error', 'summed squared error'],
-  'regression loss of standardized labels': [
-    'squared error of standardized labels',
-    'summed squared error of standardized labels',
-  ],
+  'regression loss': REGRESSION,
+  [ofStandardized('regression loss')]: REGRESSION.map(ofStandardized),
+  [QUADRATIC]: SQUARED,
+  [ofStandardized(QUADRATIC)]: SQUARED.map(ofStandardized),
   'classification loss': ['cross-entropy', 'summed cross-entropy', 'squared error of one-hot labels'],
 };
 

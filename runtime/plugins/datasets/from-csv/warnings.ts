@@ -8,7 +8,7 @@ import { createMissingTest, isUsualMark, mayBeClass } from './missing-words.ts';
 
 export const LEFT_OUT = 'dataset/left-out';
 
-const listArgument = (name: string, items: readonly string[]): NonNullable<Finding['addArgument']> => ({
+export const listArgument = (name: string, items: readonly string[]): NonNullable<Finding['addArgument']> => ({
   name,
   text: `[${[...new Set(items)].map((item) => JSON.stringify(item)).join(', ')}]`,
 });

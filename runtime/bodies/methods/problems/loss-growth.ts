@@ -1,0 +1,34 @@
+/**
+ * Tells a written absolute error from a squared one by how it grows. Far from the prediction, twice the label gives twice
+ * an absolute, Huber or quantile loss, and four times a squared error, however they are written.
+ */
+import type { Body } from '../../../api/body.ts';
+import { createStream } from '../../../base/random/random-stream.ts';
+import { withMonitor } from '../../watch/monitor.ts';
+import type { KindOf, Values } from '../run/machine.ts';
+import { createLoss } from './create-loss.ts';
+
+/** So large that predictions, penalties and the threshold of a Huber loss are negligible. */
+const FAR_LABEL = 1e12;
+const TOLERANCE = 0.01;
+
+/** The kind of a loss on real labels; `undefined` if it grows in another way, as a relative error does. */
+export function lossKindByGrowth(body: Body, values: Values, kindOf: KindOf): string | undefined {
+  function lossAt(label: number): number {
+    const loss = createLoss(body, values, kindOf, { nWorkers: 1 }, { seed: 0 }, { feature: 1, label });
+    const stream = createStream(0, 0, 'check');
+    const { x, layers } = loss.start(stream);
+    return loss.evaluate(layers, x, new Float64Array(x.length), stream, 0);
+  }
+  try {
+    const [below, above, twice] = withMonitor({}, () => [-FAR_LABEL, FAR_LABEL, 2 * FAR_LABEL].map(lossAt));
+    // An error is positive on both sides, unlike the term `-y * z` of a Poisson loss.
+    if (!(below > 0 && above > 0)) return undefined;
+    const growsBy = (factor: number): boolean => Math.abs(twice / above - factor) < TOLERANCE;
+    if (growsBy(2)) return 'loss that grows like the absolute error';
+    return growsBy(4) ? 'loss that grows like the squared error' : undefined;
+  } catch {
+    // The loss need not be defined for made-up samples.
+    return undefined;
+  }
+}
