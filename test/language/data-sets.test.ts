@@ -29,6 +29,12 @@ describe('the data of a training', () => {
                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning problem/intercept
     `));
 
+  it('get a warning if a feature repeats the classes', () =>
+    expectIssues(`
+      problem a = softmaxRegression(fromCsv("./named.csv"))
+                                    ^^^^^^^^^^^^^^^^^^^^^^ warning dataset/label-copy
+    `));
+
   it('get a warning at their declaration if a guessed label removes a feature', () =>
     expectIssues(`
       let table = fromCsv("./rents.csv", omit: ["Id"])
