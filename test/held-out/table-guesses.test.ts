@@ -52,6 +52,7 @@ describe('a written loss on real labels', () => {
     ['mean(max(0.9 * r, -0.1 * r))', ABSOLUTE],
     ['mean(sqrt(1 + r ^ 2) - 1)', ABSOLUTE],
     ['mean(abs(r) ^ 2) / 2 + sum(abs(w))', SQUARED],
+    ['mean(r ^ 2)', 'squared error without the factor 1/2'],
     ['mean((r / y) ^ 2)', 'regression loss'],
     ['mean(exp(r + y + 1) - y * (r + y - 1))', 'regression loss'],
   ]) {

@@ -13,7 +13,12 @@ const kindOf = ({ runs }: FinishedPoint): string | undefined => runs[0]?.lossKin
 
 const SQUARED = ['squared error', 'summed squared error'];
 const QUADRATIC = 'loss that grows like the squared error';
-const REGRESSION = [...SQUARED, QUADRATIC, 'loss that grows like the absolute error'];
+const REGRESSION = [
+  ...SQUARED,
+  QUADRATIC,
+  'squared error without the factor 1/2',
+  'loss that grows like the absolute error',
+];
 
 const ofStandardized = (kind: string): string => `${kind} of standardized labels`;
 

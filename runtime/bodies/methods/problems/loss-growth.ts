@@ -26,7 +26,10 @@ export function lossKindByGrowth(body: Body, values: Values, kindOf: KindOf): st
     if (!(below > 0 && above > 0)) return undefined;
     const growsBy = (factor: number): boolean => Math.abs(twice / above - factor) < TOLERANCE;
     if (growsBy(2)) return 'loss that grows like the absolute error';
-    return growsBy(4) ? 'loss that grows like the squared error' : undefined;
+    if (!growsBy(4)) return undefined;
+    // Built-in problems halve the squared error, so `mean(r ^ 2)` is twice their loss for the same fit.
+    const isWhole = Math.abs(above / FAR_LABEL ** 2 - 1) < TOLERANCE;
+    return isWhole ? 'squared error without the factor 1/2' : 'loss that grows like the squared error';
   } catch {
     // The loss need not be defined for made-up samples.
     return undefined;
