@@ -201,7 +201,7 @@ describe('syncline run', () => {
 
   it('runs a single training in its own process, and leaves several seeds to threads', () => {
     const text = (seeds: number): string => `experiment e {
-  train softmaxRegression(digits, batch: 32) with sgd(0.5) until loss < 1 within 20_000 steps
+  train softmaxRegression(digits, batch: 32) with sgd(0.5) until loss < 1 within 3_000 steps
   repeat ${seeds}
 }`;
     return inFolder({ 'one.syncline': text(1), 'four.syncline': text(4) }, async ({ call }) => {

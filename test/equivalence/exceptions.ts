@@ -28,6 +28,10 @@ export const EXCEPTIONS = {
     documented: 'A function or a column can serve several purposes',
     warnings: ['metric/range', 'metric/target'],
   },
+  variablesNamedAsAxes: {
+    documented: 'The variable does not select a value of the axis',
+    warnings: ['result/no-effect'],
+  },
   importedText: {
     documented: 'A warning about a text stands in the file that contains it',
     warnings: ['unit/bits-or-bytes'],

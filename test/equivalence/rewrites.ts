@@ -52,6 +52,21 @@ const namesInUse = (places: Places): readonly string[] => [
   ...METRIC_NAMES,
 ];
 
+/** Rewrites several terms. Each gets a name of the experiment that it does not mention, for the variable of a loop. */
+function withLoopVariables(
+  places: Places,
+  random: RandomStream,
+  rewrite: (node: AstNode, variable: string) => { readonly text: string } | undefined,
+) {
+  let hidesAxis = false;
+  const change = several(places.terms(), random, (node) => {
+    const [variable] = shuffled(random, namesInUse(places)).filter((name) => !mentions(node, name));
+    hidesAxis ||= places.axes.includes(variable);
+    return rewrite(node, variable);
+  });
+  return { ...change, warnings: hidesAxis ? EXCEPTIONS.variablesNamedAsAxes.warnings : [] };
+}
+
 /** The parameters take names of the experiment, in another order. `extra` are literals that become arguments too. */
 function asFunction(places: Places, random: RandomStream, node: AstNode, name: string, extra: readonly AstNode[] = []) {
   const inputs = [...places.inputsOf(node), ...extra];
@@ -108,8 +123,7 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
     }),
 
   'an expression moves into a comprehension': (places, random) =>
-    several(places.terms(), random, (node) => {
-      const [v] = shuffled(random, namesInUse(places)).filter((name) => !mentions(node, name));
+    withLoopVariables(places, random, (node, v) => {
       const e = textOf(node);
       const forms = [
         `sum([${e} for ${v} in 2 .. 2])`,
@@ -120,8 +134,7 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
     }),
 
   'a number becomes a loop variable': (places, random) =>
-    several(places.terms(), random, (node) => {
-      const [v] = shuffled(random, namesInUse(places)).filter((name) => !mentions(node, name));
+    withLoopVariables(places, random, (node, v) => {
       // The exponent of a quantity decides its type.
       const literals = literalsIn(places, node).filter((one) => !ast.isPower(one.$container));
       const [literal] = shuffled(random, literals);
