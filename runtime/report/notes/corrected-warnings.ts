@@ -3,7 +3,7 @@ import type { Note } from '../../api/note.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { ExperimentReport } from '../../api/report.ts';
 import { givenNotes, noteFields, textOfNote, warningNote } from '../../base/notes/note.ts';
-import { CORRECTIONS, type Correction, type PlannedKind } from '../../plugins/corrected-results.ts';
+import { CORRECTIONS, type Correction, type PlannedKind } from '../../base/records/corrected-results.ts';
 
 export const CORRECTED = 'result/corrected';
 

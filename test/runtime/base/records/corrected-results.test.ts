@@ -1,8 +1,8 @@
 /** Which stored results get the warning that a later release has corrected them. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { correctedWarnings } from '../../../runtime/report/notes/corrected-warnings.ts';
-import { planned } from '../../held-out/project.ts';
+import { correctedWarnings } from '../../../../runtime/report/notes/corrected-warnings.ts';
+import { planned } from '../../../held-out/project.ts';
 
 const SEARCH = 'with sgd(lr) for 9 steps\nsearch lr = 0.01 .. 1 log\nminimize loss within 9 runs';
 const WRITTEN = 'problem level {\nstate w = [0]\nloss = mean((w[0] - labels(blobs, batch: 4)) ^ 2)\n}';

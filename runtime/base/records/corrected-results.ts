@@ -1,11 +1,11 @@
 /**
  * Results of earlier releases that are known to be wrong, and that their stored plan identifies. A report of such a
- * result has a warning, and keeps its values. The table is here because its conditions name built-in kinds.
+ * result has a warning, and keeps its values. Its conditions name kinds as those releases did.
  */
-import type { Expr } from '../api/expr.ts';
-import { isOperation } from '../api/operations.ts';
-import type { Experiment } from '../api/plan.ts';
-import type { ExperimentReport } from '../api/report.ts';
+import type { Expr } from '../../api/expr.ts';
+import { isOperation } from '../../api/operations.ts';
+import type { Experiment } from '../../api/plan.ts';
+import type { ExperimentReport } from '../../api/report.ts';
 
 export type PlannedKind = Extract<Expr, { op: 'kind' }>;
 
