@@ -8,7 +8,7 @@
  *
  * For example, ten parts of 80 samples that each have one of ten classes give `g = 800 log 10 = 1842`, and `d = 90`.
  */
-import type { SampleGroup } from '../../../api/dataset.ts';
+import type { DatasetRows } from '../../../api/dataset.ts';
 
 /** The probability with which random parts are reported, over all columns together. A run can have several such tests. */
 const CHANCE = 0.002;
@@ -30,15 +30,15 @@ export interface Difference {
 }
 
 /** The outcome of a row of a part. */
-type Outcome = (group: SampleGroup, row: number) => number;
+type Outcome = (group: DatasetRows, row: number) => number;
 
-const sizeOf = ({ data, rows }: SampleGroup): number => rows?.length ?? data.nSamples;
+const sizeOf = ({ data, rows }: DatasetRows): number => rows?.length ?? data.nSamples;
 
 /**
  * The labels if they differ clearly, or else the feature that differs most. Only the first `nJudged` groups must resemble
  * the whole, as the test samples must beside the much larger rest.
  */
-export function clearDifference(groups: readonly SampleGroup[], nJudged = groups.length): Difference | undefined {
+export function clearDifference(groups: readonly DatasetRows[], nJudged = groups.length): Difference | undefined {
   const { nSamples, nFeatures, nClasses, labels, sparse } = groups[0].data;
   if (groups.length < 2 || groups.some((group) => sizeOf(group) === 0) || labels.length !== nSamples) return undefined;
   const nTested = sparse || nFeatures > MAX_FEATURES ? 0 : nFeatures;
@@ -59,12 +59,12 @@ export function clearDifference(groups: readonly SampleGroup[], nJudged = groups
   return clearest && { ...clearest.shareOf(1), feature: clearest.feature };
 }
 
-function forEachRow(group: SampleGroup, visit: (row: number) => void): void {
+function forEachRow(group: DatasetRows, visit: (row: number) => void): void {
   const size = sizeOf(group);
   for (let k = 0; k < size; k++) visit(group.rows ? group.rows[k] : k);
 }
 
-function aboveMean(groups: readonly SampleGroup[], numberOf: Outcome): Outcome {
+function aboveMean(groups: readonly DatasetRows[], numberOf: Outcome): Outcome {
   let [sum, count] = [0, 0];
   for (const group of groups) {
     forEachRow(group, (row) => {
@@ -81,10 +81,10 @@ function aboveMean(groups: readonly SampleGroup[], numberOf: Outcome): Outcome {
  * have the distance `1 - sum p^2`, which is 0.5 for two equal shares p, but only 0.15 for the indicator of a month. So that
  * rare outcomes count too, the distance is scaled up until such parts have at least 0.5.
  */
-function compare(groups: readonly SampleGroup[], nJudged: number, nOutcomes: number, outcomeOf: Outcome) {
+function compare(groups: readonly DatasetRows[], nJudged: number, nOutcomes: number, outcomeOf: Outcome) {
   const total = groups.reduce((sum, group) => sum + sizeOf(group), 0);
   const whole = new Float64Array(nOutcomes);
-  const countsOf = (group: SampleGroup): Float64Array => {
+  const countsOf = (group: DatasetRows): Float64Array => {
     const counts = new Float64Array(nOutcomes);
     forEachRow(group, (row) => counts[outcomeOf(group, row)]++);
     return counts;

@@ -2,7 +2,7 @@
  * Warns of samples that are chosen by their position and stand for the whole data set, but clearly differ from it: the
  * shares of the workers, the test and validation samples, and those on which metrics are measured.
  */
-import type { DatasetDescriptor, DatasetSchema, PositionalSubset, SampleGroup } from '../../../api/dataset.ts';
+import type { DatasetDescriptor, DatasetRows, DatasetSchema, PositionalSubset } from '../../../api/dataset.ts';
 import type { BoundKind } from '../../../api/descriptor.ts';
 import type { Note } from '../../../api/note.ts';
 import type { Dataset } from '../../../api/oracles.ts';
@@ -94,7 +94,7 @@ function noteOnSubset({ name, groups, advice, isOfSource }: PositionalSubset, da
 function noteOnShares(
   split: 'dealt' | 'blocks',
   workers: readonly number[],
-  samplesOf: (worker?: number) => SampleGroup,
+  samplesOf: (worker?: number) => DatasetRows,
   data: Data,
 ): readonly Note[] {
   const find = (): Difference | undefined => clearDifference(workers.map((worker) => samplesOf(worker)));
