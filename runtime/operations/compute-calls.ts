@@ -88,6 +88,7 @@ export function createCallComputer(experiment: Experiment, catalog: Catalog): (r
       [record.trace ? 'trace' : 'course']: {
         ...withColumn(curve, outcomes),
         ...(curve.atRounds && { atRounds: withColumn(curve.atRounds) }),
+        ...(curve.atAverages && { atAverages: withColumn(curve.atAverages) }),
       },
     };
   }

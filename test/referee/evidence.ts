@@ -69,13 +69,20 @@ export function finalValue({ metrics }: SummaryRecord, label: string): number {
   return metrics[label === 'step' ? 'steps' : label] ?? (label === 'wallClock' ? metrics.elapsedTime : null) ?? NaN;
 }
 
-/** From a trace of every step. Steps that add no cost cannot be told apart, and a run that ends above the level has only touched it. */
+/**
+ * From a trace of every step. Steps that add no cost cannot be told apart, and a run that ends above the level has only
+ * touched it. A time counts only for a model that a worker has; `test/ask-again` checks these samples against `until`.
+ */
 function arrivalOf(run: SummaryRecord, label: string, level: number): number {
-  const { steps, values } = run.trace!;
+  const averages = label === 'wallClock' ? run.trace!.atAverages : undefined;
+  const { steps, values } = averages ?? run.trace!;
   const costs = label === 'step' ? steps : values[label];
   const isBelow = (loss: number | null): boolean => loss !== null && loss <= level * (1 + 1e-6);
-  if (!isBelow(finalValue(run, 'loss'))) return Infinity;
-  return costs.find((cost, i) => cost !== costs[i - 1] && isBelow(values.loss[i])) ?? finalValue(run, label);
+  if (!isBelow(averages ? values.loss.at(-1)! : finalValue(run, 'loss'))) return Infinity;
+  return (
+    costs.find((cost, i) => cost !== costs[i - 1] && isBelow(values.loss[i])) ??
+    Number(averages ? costs.at(-1) : finalValue(run, label))
+  );
 }
 
 export function measure(point: Point, { form, quantity, better }: Criterion, level?: number): Measured {

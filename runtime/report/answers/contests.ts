@@ -1,7 +1,7 @@
 /** The points about which an answer speaks. */
 
 import { type FinishedPoint, isAt } from '../results/finished-points.ts';
-import type { Verdict } from './selection.ts';
+import type { Reported, Verdict } from './selection.ts';
 
 export interface Contest {
   readonly leader: FinishedPoint;
@@ -22,5 +22,28 @@ export function contestsOf(
     const rivals = points.filter((point) => isAt(point, at));
     const leader = values && rivals.find((point) => isAt(point, values));
     return leader ? [{ leader, rivals }] : [];
+  });
+}
+
+/**
+ * The groups of points that the verdict ranks by a quantity, or by the time until it reaches a level. Without a
+ * comparison, the best point of a search has beaten its other trials.
+ */
+export function comparedPoints(
+  { study, question, tried }: Reported,
+  { comparison }: Verdict,
+  isWanted: (label: string) => boolean,
+): readonly (readonly FinishedPoint[])[] {
+  if (!comparison) {
+    const label = question && (study.results.quantities.metricOf(question.figure.expr) ?? question.figure.label);
+    return label !== undefined && isWanted(label) ? [tried] : [];
+  }
+  const criteria = comparison.criteria.filter(({ quantity, levelOf }) => isWanted((levelOf ?? quantity).label));
+  return criteria.flatMap(({ conditions }) => {
+    const rankings = conditions.map(({ ranking }) =>
+      ranking.flatMap(({ point }) => tried.find((one) => point && isAt(one, point)) ?? []),
+    );
+    // Without rivals, the answer compares the conditions.
+    return rankings.every((ranking) => ranking.length < 2) ? [rankings.flat()] : rankings;
   });
 }

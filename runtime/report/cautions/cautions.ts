@@ -11,6 +11,8 @@ import { finalWeights } from './final-weights.ts';
 import { freeWork } from './free-work.ts';
 import { identicalPoints } from './identical-points.ts';
 import { largeLabels } from './large-labels.ts';
+import { lossFunctions } from './loss-functions.ts';
+import { meanModel } from './mean-model.ts';
 import { mixedLosses } from './mixed-losses.ts';
 import { moments } from './moments.ts';
 import { noBetterThanConstant } from './no-better-than-constant.ts';
@@ -29,6 +31,8 @@ export const CAUTIONS: Readonly<Record<string, Caution>> = {
   divergence,
   risenLoss,
   mixedLosses,
+  lossFunctions,
+  meanModel,
   failedSpread,
   avoidedCable,
   collisions,

@@ -1,10 +1,10 @@
 /** Warns if an answer ranks losses of different kinds, such as a squared error and a cross-entropy. */
 
 import { warningNote } from '../../base/notes/note.ts';
-import type { Reported, Verdict } from '../answers/selection.ts';
+import { comparedPoints } from '../answers/contests.ts';
 import { quoted } from '../answers/words.ts';
 import { namesOfPoints } from '../looks/point-names.ts';
-import { type FinishedPoint, isAt } from '../results/finished-points.ts';
+import type { FinishedPoint } from '../results/finished-points.ts';
 import { defineCaution } from './caution.ts';
 
 const LOSS = /^(?:loss|testLoss|validationLoss|ownLoss|suboptimality)$/;
@@ -37,7 +37,7 @@ const areAlike = (a: string, b: string): boolean =>
 export const mixedLosses = defineCaution({
   find(reported, verdict) {
     if (new Set(reported.tried.flatMap((point) => kindOf(point) ?? [])).size < 2) return undefined;
-    for (const ranking of rankingsByLoss(reported, verdict)) {
+    for (const ranking of comparedPoints(reported, verdict, (label) => LOSS.test(label))) {
       const [first, ...others] = ranking.filter(kindOf);
       const other = others.find((point) => !areAlike(kindOf(first) as string, kindOf(point) as string));
       if (other) return [first, other];
@@ -52,20 +52,3 @@ export const mixedLosses = defineCaution({
   },
   place: () => 'beside',
 });
-
-/** Without a comparison, the best point of a search has beaten its other trials. */
-function rankingsByLoss(
-  { study, question, tried }: Reported,
-  { comparison }: Verdict,
-): readonly (readonly FinishedPoint[])[] {
-  const { quantities } = study.results;
-  if (!comparison) return question && LOSS.test(quantities.metricOf(question.figure.expr) ?? '') ? [tried] : [];
-  const criteria = comparison.criteria.filter(({ quantity, levelOf }) => LOSS.test((levelOf ?? quantity).label));
-  return criteria.flatMap(({ conditions }) => {
-    const rankings = conditions.map(({ ranking }) =>
-      ranking.flatMap(({ point }) => tried.find((one) => point && isAt(one, point)) ?? []),
-    );
-    // Without rivals, the answer compares the conditions.
-    return rankings.every((ranking) => ranking.length < 2) ? [rankings.flat()] : rankings;
-  });
-}

@@ -40,7 +40,6 @@ export function checkPeriod(period: Period, { length }: Usage): readonly Finding
       message: `no round ends, because \`period\` is ${period} and the run has ${describeLength(length)}`,
       hint: 'shorten the period, or train longer',
       param: 'period',
-      isBaseline: true,
     },
   ];
 }

@@ -64,6 +64,21 @@ const WITNESSES: Readonly<Record<string, Study>> = {
     methods: ['network(dense(4, 3), data: iris)', 'network(dense(4, 3), data: iris, loss: squares)'],
     rates: [0.01, 0.1],
   },
+  lossFunctions: {
+    declarations: `problem ridge(decay: real) {
+      state w = zeros(4)
+      loss = mean((features(iris, batch: 0) @ w - labels(iris, batch: 0)) ^ 2) + decay * dot(w, w)
+    }`,
+    run: 'train method with sgd(lr) for 2 steps',
+    methods: ['ridge(0)', 'ridge(1)'],
+    rates: [0.001, 0.01],
+  },
+  meanModel: {
+    declarations: 'problem apart {\nstate w = [4, 0]\nloss = (w[0] ^ 2 + (w[1] - 1 + 2 * worker) ^ 2) / 2\n}',
+    run: `train apart with method ${CLUSTER} for 100 ms`,
+    methods: ['localSgd(lr, period: 2)', 'localSgd(lr, period: 200)'],
+    rates: [0.01, 0.02],
+  },
   failedSpread: SAMPLERS,
   avoidedCable: {
     run: 'allreduce lr * 1 MB on weakLink(torus(4, 4, bandwidth: 25 GB/s), 0, 1, speed: method) using ring',

@@ -1,0 +1,54 @@
+/** Warns if an answer compares held-out losses of a written problem whose points have different loss functions. */
+
+import type { KindValue } from '../../api/expr.ts';
+import { isOperation } from '../../api/operations.ts';
+import { beforeRun } from '../../base/expr/before-run.ts';
+import { evaluate } from '../../base/expr/evaluate.ts';
+import { lossArguments } from '../../base/expr/loss-arguments.ts';
+import { sameContent } from '../../base/expr/same-value.ts';
+import { warningNote } from '../../base/notes/note.ts';
+import { comparedPoints } from '../answers/contests.ts';
+import { hasTestCases } from '../question/test-cases.ts';
+import { type FinishedPoint, meanOf } from '../results/finished-points.ts';
+import { defineCaution } from './caution.ts';
+
+const HELD_OUT_LOSSES = ['validationLoss', 'testLoss'];
+
+/** A held-out loss stands beside the training loss too. */
+const ANY_LOSS = /\b(?:loss|validationLoss|testLoss)\b/;
+
+const heldOutLossOf = (point: FinishedPoint): string | undefined =>
+  HELD_OUT_LOSSES.find((metric) => meanOf(point, metric) !== undefined);
+
+export const lossFunctions = defineCaution({
+  find(reported, verdict) {
+    const { study, tried } = reported;
+    const { run } = study.experiment;
+    const metric = tried.map(heldOutLossOf).find(Boolean);
+    if (!isOperation('train', run) || !metric || hasTestCases(study)) return undefined;
+    const { scopeAt } = beforeRun(study.experiment);
+    const problemAt = ({ point }: FinishedPoint): KindValue => evaluate(run.problem, scopeAt(point)) as KindValue;
+    for (const points of comparedPoints(reported, verdict, (label) => ANY_LOSS.test(label))) {
+      const found = differingArgument(points.filter(heldOutLossOf).map(problemAt));
+      if (found) return { ...found, metric };
+    }
+    return undefined;
+  },
+  word: ({ kind, name, metric }) =>
+    warningNote(
+      'training/losses-differ',
+      `These values of ${metric} measure different functions, because \`${name}\` is part of the loss of \`${kind}\`. If it belongs to a penalty, write that term as \`penalty(...)\`. To train with one loss and compare by another, write \`compared + penalty(trained - compared)\`.`,
+      { argument: name, problem: kind },
+    ),
+  place: () => 'beside',
+});
+
+function differingArgument(problems: readonly KindValue[]): { kind: string; name: string } | undefined {
+  for (const { kind, body, args } of new Map(problems.map((problem) => [problem.kind, problem])).values()) {
+    const others = problems.filter((other) => other.kind === kind);
+    const differs = (name: string): boolean => others.some((other) => !sameContent(other.args[name], args[name]));
+    const name = body && lossArguments(body).find(differs);
+    if (name) return { kind, name };
+  }
+  return undefined;
+}

@@ -1,0 +1,104 @@
+/** Times to a loss and leads under a time budget count only models that a worker has. */
+import assert from 'node:assert/strict';
+import type { ExperimentReport } from '../../../runtime/api/report.ts';
+import type { RunRecord } from '../../../runtime/api/run.ts';
+import { createReport } from '../../../runtime/report/create-report.ts';
+import { expectIssues } from '../../language/marks.ts';
+import { reportOf, runOf } from './report-of.ts';
+
+/** A model has the loss (w0^2 + w1^2 + 1) / 2. The workers pull w1 towards 1 and -1. */
+const APART = 'problem apart {\nstate w = [4, 0]\nloss = (w[0] ^ 2 + (w[1] - 1 + 2 * worker) ^ 2) / 2\n}';
+/** A step takes 0.1 s, and an average 0.8 s. */
+const SYSTEM = 'across workers(2, computeTime: 100 ms, gradient: 100 MB) on switched(2, bandwidth: 1 Gbps) using ring';
+
+const periods = (lr: number, stop: string, values = '10, 200'): readonly string[] => [
+  APART,
+  `train apart with localSgd(${lr}, period: period) ${SYSTEM} ${stop}`,
+  `vary period = [${values}]`,
+];
+
+const sentenceOf = ({ answer }: ExperimentReport, code: string) => answer?.sentences?.find((one) => one.code === code);
+
+const timesOf = ({ comparison }: ExperimentReport): unknown =>
+  comparison?.criteria[0].conditions[0].ranking.map(({ name, value }) => [name, Number(value?.toPrecision(6))]);
+
+describe('a time to a loss after `for`', () => {
+  it('ends with an average', async () => {
+    const report = await reportOf(...periods(0.1, 'for 200 steps'));
+    // The level 0.500001 needs 16 * 0.81 ^ k / 2 < 1e-6, so k = 76, and the next average follows step 80.
+    assert.deepEqual(timesOf(report), [
+      ['period = 10', 80 * 0.1 + 8 * 0.8],
+      ['period = 200', 200 * 0.1 + 0.8],
+    ]);
+    assert.equal(sentenceOf(report, 'training/mean-model'), undefined);
+  });
+
+  it('pays for a last average that the metrics of the run do not have', async () => {
+    const report = await reportOf(...periods(0.1, 'for 150 steps', '10, 100'));
+    assert.equal(report.rows[1].wallClock?.toString().slice(0, 4), '15.8');
+    const { records } = await runOf(...periods(0.1, 'for 150 steps', '100'));
+    const { steps, values } = records.find((record) => record.type === 'summary')?.course?.atAverages ?? {};
+    assert.deepEqual(
+      [steps, values?.wallClock],
+      [
+        [0, 100, 150],
+        [0, 10.8, 16.6],
+      ],
+    );
+    assert.deepEqual(Object.keys(values ?? {}), ['loss', 'wallClock']);
+  });
+
+  it('is read for the metric of a chart', async () => {
+    const report = await reportOf(...periods(0.01, 'for 200 steps'), 'chart line(x: wallClock, y: gradientNorm)');
+    const [race] = report.comparison?.criteria ?? [];
+    assert.deepEqual([race.levelOf?.label, race.conditions[0].ranking[0].value], ['gradientNorm', 20.8]);
+  });
+
+  it('says that it is for the mean model if a stored run has no curve at its averages', async () => {
+    const { experiment, records } = await runOf(...periods(0.1, 'for 200 steps'));
+    const older: RunRecord[] = JSON.parse(
+      JSON.stringify(records, (key, value) => (key === 'atAverages' ? undefined : value)),
+    );
+    assert.match(
+      String(sentenceOf(createReport(experiment, older), 'training/mean-model')?.text),
+      /for the mean of its workers' models/,
+    );
+  });
+
+  it('keeps its criterion with a trace, which decides a tie', async () => {
+    const lines = [
+      'train quadratic([1]) with method across workers(2, computeTime: time) for 400 steps',
+      'vary (method, time) = [(sgd(0.01), 100 ms), (sgd(0.011), 112 ms)]',
+    ];
+    const reports = [await reportOf(...lines), await reportOf(...lines, 'measure trace(every: 1)')];
+    const found = reports
+      .map(({ comparison }) => comparison?.criteria[0])
+      .map((main) => [main?.form, main?.conditions[0].winner]);
+    assert.deepEqual(found, [
+      ['arrival', undefined],
+      ['arrival', 'sgd(0.01)'],
+    ]);
+  });
+
+  it('has a warning at a point of a sweep in which no round ends', () =>
+    expectIssues(`experiment e {
+      train quadratic([1]) with localSgd(0.1, period: period) across workers(2) for 20 steps
+                                              ^^^^^^^^^^^^^^ warning train/run-length
+      vary period = [4, 32]
+    }`));
+});
+
+describe('the leader of a time budget', () => {
+  it('gets a warning with the loss of its last average, if it would lose with that', async () => {
+    const report = await reportOf(...periods(0.03, 'for 10 s', '10, 50'));
+    const { value, time, rival } = sentenceOf(report, 'training/unpaid-lead')?.data ?? {};
+    assert.deepEqual([time, rival], [5.8, 'period = 10']);
+    assert.ok(Math.abs(Number(value) - (16 * 0.97 ** 100 + 1) / 2) < 1e-5, String(value));
+  });
+
+  it('gets none if it also leads with that model', async () => {
+    const report = await reportOf(...periods(0.03, 'for 10 s', '1, 10'));
+    assert.equal(report.comparison?.criteria[0].conditions[0].winner, 'period = 10');
+    assert.equal(sentenceOf(report, 'training/unpaid-lead'), undefined);
+  });
+});
