@@ -3,6 +3,8 @@
  * and the run has not paid for it.
  */
 
+import type { RankedCandidate } from '../../api/comparison.ts';
+import { isOperation } from '../../api/operations.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { warningNote } from '../../base/notes/note.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
@@ -10,27 +12,50 @@ import { formatQuantity } from '../../base/units/format.ts';
 import type { Reported, Verdict } from '../answers/selection.ts';
 import { quoted, rounded } from '../answers/words.ts';
 import { CONSENSUS_ERROR, LEAST_CONSENSUS_ERROR } from '../comparison/companions.ts';
-import { type FinishedPoint, isAt } from '../results/finished-points.ts';
+import { areEqual } from '../comparison/verdict.ts';
+import { isAt } from '../results/finished-points.ts';
 import { curveOf, isOfMeanModel } from '../statistics/curves.ts';
 import { defineCaution } from './caution.ts';
 
-export const meanModel = defineCaution({
+/** A candidate of a time budget, with its reported value and with the value at its last average. */
+interface Ending {
+  readonly name: string;
+  readonly value: number;
+  /** NaN if its workers have always had the same model. */
+  readonly paid: number;
+  readonly paidAt: number;
+}
+
+type Facts =
+  | { readonly about: 'arrival'; readonly name: string }
+  | { readonly about: 'lead'; readonly metric: string; readonly leader: Ending; readonly rival: Ending };
+
+const MEAN = "the mean of its workers' models, which no worker has";
+
+export const meanModel = defineCaution<Facts>({
   find: (reported, verdict) => unpaidArrival(reported, verdict) ?? unpaidLead(reported, verdict),
   word(facts) {
-    const name = quoted(facts.name);
-    if (!('rival' in facts)) {
-      const text = `The time of ${name} is for the mean of its workers' models, which no worker has. Use \`until\` for the time at which a worker has such a model.`;
+    if (facts.about === 'arrival') {
+      const text = `The time of ${quoted(facts.name)} is for ${MEAN}. Use \`until\` for the time at which a worker has such a model.`;
       return warningNote('training/mean-model', text, { point: facts.name });
     }
-    const { metric, value, time, rival } = facts;
+    const { metric, leader, rival } = facts;
     const model =
-      time > 0
-        ? `of its last average, after ${formatQuantity(time, 's')}`
-        : 'from which it started, its only common one';
-    const text = `${name} leads only with the mean of its workers' models, which no worker has. With the model ${model}, its ${metric} is ${rounded(value)}, against ${rounded(rival.value)} for ${quoted(rival.name)}.`;
-    return warningNote('training/unpaid-lead', text, { point: facts.name, value, time, rival: rival.name });
+      leader.paidAt > 0
+        ? `the model of its last average, after ${formatQuantity(leader.paidAt, 's')}`
+        : 'its only common model, the starting point';
+    const isRivalPaid = Number.isNaN(rival.paid) || areEqual(rival.paid, rival.value);
+    const ofRival = isRivalPaid ? '' : `, which has ${rounded(rival.paid)} at its own last average`;
+    return warningNote(
+      'training/unpaid-lead',
+      `${quoted(leader.name)} leads only with ${MEAN}. With ${model}, its ${metric} is ${rounded(leader.paid)}, against ${rounded(rival.value)} for ${quoted(rival.name)}${ofRival}.`,
+      { point: leader.name, value: leader.paid, time: leader.paidAt, rival: rival.name },
+    );
   },
 });
+
+const runsOf = ({ point }: RankedCandidate, { points }: Reported): readonly SummaryRecord[] =>
+  points.find((one) => point && isAt(one, point))?.runs ?? [];
 
 /** Runs on a device, runs with `until`, and records up to version 0.12.0 have no curve at their averages. */
 function lacksAverages(run: SummaryRecord): boolean {
@@ -39,40 +64,41 @@ function lacksAverages(run: SummaryRecord): boolean {
   return !curve?.atAverages && distances.some((distance) => Number(distance) > LEAST_CONSENSUS_ERROR);
 }
 
-function unpaidArrival({ points }: Reported, { comparison }: Verdict): { readonly name: string } | undefined {
+function unpaidArrival(reported: Reported, { comparison }: Verdict): Facts | undefined {
   const races = (comparison?.criteria ?? []).filter(
     ({ form, quantity, levelOf }) => form === 'arrival' && quantity.unit === 's' && isOfMeanModel(levelOf?.label),
   );
-  return races
+  const unpaid = races
     .flatMap(({ conditions }) => conditions.flatMap(({ ranking }) => ranking))
-    .find(
-      ({ point, shortfall }) =>
-        !shortfall && points.some((one) => point && isAt(one, point) && one.runs.some(lacksAverages)),
-    );
+    .find((candidate) => !candidate.shortfall && runsOf(candidate, reported).some(lacksAverages));
+  return unpaid && { about: 'arrival', name: unpaid.name };
 }
 
-/** The leader of a time budget, if a rival is ahead of the model of its last average. */
-function unpaidLead({ study, points }: Reported, { comparison }: Verdict) {
-  const { run } = study.experiment;
-  const isTimeBudget = 'stop' in run && run.stop.form === 'budget' && run.stop.budget.axis === 'wallClock';
+/** A leader of a time budget whose last average is behind the best candidate that it has beaten. */
+function unpaidLead(reported: Reported, { comparison }: Verdict): Facts | undefined {
+  const { run } = reported.study.experiment;
+  const isTimeBudget = isOperation('train', run) && run.stop.form === 'budget' && run.stop.budget.axis === 'wallClock';
   const criterion = comparison?.criteria[0];
-  if (!isTimeBudget || !criterion || criterion.form === 'arrival' || !isOfMeanModel(criterion.quantity.label))
-    return undefined;
+  if (!isTimeBudget || !criterion || !isOfMeanModel(criterion.quantity.label)) return undefined;
   const metric = criterion.quantity.label;
   const sign = criterion.better === 'lower' ? 1 : -1;
-  for (const { ranking, nLeaders } of criterion.conditions) {
-    const [leader, rival] = [ranking[0], ranking.at(nLeaders)];
-    const finished = points.find((one) => leader?.point && isAt(one, leader.point));
-    if (!finished || nLeaders === 0 || !rival || rival.shortfall) continue;
-    const value = atLastAverage(finished, metric);
-    if (sign * value > sign * Number(rival.value)) {
-      const time = atLastAverage(finished, 'wallClock');
-      return { name: leader.name, metric, value, time, rival: { name: rival.name, value: Number(rival.value) } };
-    }
+
+  function endingOf(candidate: RankedCandidate): Ending {
+    const curves = runsOf(candidate, reported).map((one) => curveOf(one)?.atAverages);
+    const lastOf = (name: string): number =>
+      sampleMean(curves.map((curve) => curve?.values[name]?.at(-1) ?? Number.NaN));
+    return { name: candidate.name, value: Number(candidate.value), paid: lastOf(metric), paidAt: lastOf('wallClock') };
+  }
+
+  for (const { ranking, nLeaders } of criterion.form === 'arrival' ? [] : criterion.conditions) {
+    const beaten = ranking.at(nLeaders);
+    if (!beaten || beaten.shortfall) continue;
+    const rival = endingOf(beaten);
+    const leader = ranking
+      .slice(0, nLeaders)
+      .map(endingOf)
+      .find(({ paid }) => sign * paid > sign * rival.value);
+    if (leader) return { about: 'lead', metric, leader, rival };
   }
   return undefined;
 }
-
-/** The mean over the seeds; NaN if a run has no such sample. */
-const atLastAverage = ({ runs }: FinishedPoint, metric: string): number =>
-  sampleMean(runs.map((run) => curveOf(run)?.atAverages?.values[metric]?.at(-1) ?? Number.NaN));
