@@ -68,12 +68,13 @@ skips claims that need it. The number of \`--jobs\` does not affect the results;
 
 const RUN = `
 Formats:
-  table   values with units, then claims; in a terminal, also charts, and only the columns that the file uses
-  charts  charts and claims as text
-  json    one object per experiment, one per line: axes, metrics, rows, failures, expectations
-  jsonl   one record per run, streamed as runs finish
-  csv     a header and a row per point, for one experiment
-  html    one page with charts, claims and the source, for sharing
+  table    in a terminal, the summary; in a pipe or a file, a row per run with all metrics, then claims
+  summary  charts, means over the seeds and the answer, also in a pipe, as for \`tee\` and the logs of CI
+  charts   charts and claims as text
+  json     one object per experiment, one per line: axes, metrics, rows, failures, expectations
+  jsonl    one record per run, streamed as runs finish
+  csv      a header and a row per point, for one experiment
+  html     one page with charts, claims and the source, for sharing
 Numbers in json, jsonl and csv are in base units: s, B, B/s.
 ${SWEEP}
 

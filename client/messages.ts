@@ -99,6 +99,12 @@ export interface PanelState {
   readonly unfolded?: readonly string[];
   /** Whether the switch *Live* is on. */
   readonly isLive?: boolean;
+  readonly looks?: KeptLooks;
+}
+
+/** The indices of the colours and dashes that the candidates of an experiment have had in a panel, by their names. */
+export interface KeptLooks extends Record<'colour' | 'pattern', readonly (readonly [key: string, index: number])[]> {
+  readonly experiment: string;
 }
 
 /** Included in the HTML of a new page. */

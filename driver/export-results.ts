@@ -28,13 +28,21 @@ export function refuseBytes({ name, extension, isBinary }: ExporterDescriptor, {
   );
 }
 
-/** Formats without an exporter: a table or charts for reading, and the records. */
-export const SHOWN_FORMATS: readonly string[] = ['table', 'charts', 'jsonl'];
+/** Formats without an exporter: a table, a summary or charts for reading, and the records. */
+const SHOWN_FORMATS: readonly string[] = ['table', 'summary', 'charts', 'jsonl'];
+
+/**
+ * `undefined` for a format that needs none. `summary` is newer than plugins, so an exporter of this name keeps it.
+ * @throws UsageError for an unknown format.
+ */
+export function exporterOfFormat(format: string, environment: Environment): ExporterDescriptor | undefined {
+  if (format === 'summary') return environment.catalog.find('exporter', format);
+  return SHOWN_FORMATS.includes(format) ? undefined : exporterNamed(format, environment);
+}
 
 /** All values of `--format`. */
 export const formatNames = ({ kinds }: Environment['catalog']): string[] => [
-  ...SHOWN_FORMATS,
-  ...kinds.flatMap(({ category, name }) => (category === 'exporter' ? [name] : [])),
+  ...new Set([...SHOWN_FORMATS, ...kinds.flatMap(({ category, name }) => (category === 'exporter' ? [name] : []))]),
 ];
 
 /** @throws UsageError for an unknown format. */

@@ -1,14 +1,14 @@
 /** `syncline merge`: joins the shards of a run, checks its claims, and writes the results of the whole run. */
 import path from 'node:path';
 import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
-import { exporterNamed, exportText, refuseBytes, SHOWN_FORMATS, takesSeveral } from '../../driver/export-results.ts';
+import { exporterOfFormat, exportText, refuseBytes, takesSeveral } from '../../driver/export-results.ts';
 import type { PreparedRun } from '../../driver/prepare-runs.ts';
 import { writeExported, writeResults } from '../../driver/results/write-results.ts';
 import { judge, type RunOutcome } from '../../driver/run-one.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import { readPlan } from '../../runtime/host/process/plan-schema.ts';
 import { worse } from '../exit-code-of.ts';
-import { formatCharts, formatReport } from '../print/format-report.ts';
+import { formatShown } from '../print/format-report.ts';
 import { withOutsideCharts } from '../shards/draw-outside.ts';
 import { type Joined, joinShards } from '../shards/join-shards.ts';
 import { readShards } from '../shards/read-shards.ts';
@@ -28,7 +28,7 @@ export async function merge(
   environment: Environment,
 ): Promise<ExitCode> {
   const { stdout, stderr, cwd } = environment;
-  const exporter = SHOWN_FORMATS.includes(format) ? undefined : exporterNamed(format, environment);
+  const exporter = exporterOfFormat(format, environment);
   const outcomes: Pick<RunOutcome, 'report' | 'skipped'>[] = [];
   const shards = await readShards(places, cwd);
   let code: ExitCode = 0;
@@ -54,8 +54,7 @@ export async function merge(
     outcomes.push(outcome);
     const lets = prepared.experiment.columns.map((column) => column.name);
     if (format === 'jsonl') for (const record of records) stdout.write(encodeRecord(record));
-    else if (format === 'charts') stdout.write(formatCharts(outcome, environment));
-    else if (!exporter) stdout.write(formatReport(outcome, environment, { lets }));
+    else if (!exporter) stdout.write(formatShown(format, outcome, environment, { lets }));
     const { expectations, failures } = outcome.report;
     if (failures.length > 0 || expectations.some(({ passed }) => passed === false)) code = worse(code, 1);
   }

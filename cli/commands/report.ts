@@ -4,14 +4,14 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
 import { exportContext } from '../../driver/export-context.ts';
-import { exporterNamed, exportText, refuseBytes, SHOWN_FORMATS, takesSeveral } from '../../driver/export-results.ts';
+import { exporterOfFormat, exportText, refuseBytes, takesSeveral } from '../../driver/export-results.ts';
 import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile, textOf } from '../../driver/load-file.ts';
 import { withLiveCurves } from '../../driver/results/out-sink.ts';
 import { nearest } from '../../language/semantics/names/nearest.ts';
 import { readText } from '../../runtime/host/files/read-text.ts';
 import { formatWarnings } from '../print/format-claims.ts';
-import { formatCharts, formatReport } from '../print/format-report.ts';
+import { formatShown } from '../print/format-report.ts';
 import { applyFile } from '../results/apply-file.ts';
 import { readRecords, readResults } from '../results/read-results.ts';
 import { resultFilesAt } from '../results/record-files.ts';
@@ -85,7 +85,7 @@ export async function printResults(
     const hint = near.length > 0 ? `did you mean ${listed(near)}?` : `the experiments are ${listed(names)}`;
     throw new UsageError(`there is no experiment \`${name}\` in \`${place}\`; ${hint}`);
   }
-  const exporter = SHOWN_FORMATS.includes(format) ? undefined : exporterNamed(format, environment);
+  const exporter = exporterOfFormat(format, environment);
   if (exporter && !takesSeveral(exporter) && chosen.length > 1)
     throw new UsageError(`${format} can hold only one experiment: name one of ${listed(names)}`);
   if (exporter) {
@@ -97,8 +97,7 @@ export async function printResults(
   }
   for (const result of exporter ? [] : chosen) {
     const outcome = { report: result.report, skipped: [] };
-    if (format === 'charts') stdout.write(formatCharts(outcome, environment));
-    else stdout.write(formatReport(outcome, environment, { all: hasAll, lets: result.lets }));
+    stdout.write(formatShown(format, outcome, environment, { all: hasAll, lets: result.lets }));
   }
   if (chosen.some(({ isBare }) => isBare))
     stderr.write(

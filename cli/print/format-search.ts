@@ -11,7 +11,10 @@ export function formatSearches(report: ExperimentReport, options: TableOptions, 
   const answers = answersOfSearches(report);
   // A summary table compares the searches, so that one line for each is enough.
   if (answers.length > 1 && report.charts.some(isSummary)) {
-    return answers.map(({ best, tried }) => `best: ${plainText(best.replaceAll('`', ''))}; ${tried}\n`).join('');
+    const lines = answers.map(({ best, tried }) => `best: ${plainText(best.replaceAll('`', ''))}; ${tried}\n`);
+    // That table has standard deviations of the same means.
+    const hasIntervals = report.searches?.some(({ best }) => best[0]?.fresh?.intervals?.some(Boolean));
+    return `${lines.join('')}${hasIntervals ? 'In these lines, ± is the 95 % confidence interval of the mean.\n' : ''}`;
   }
   return answers
     .map(({ best, mattered, tried, columns, rows }) => {

@@ -4,7 +4,7 @@
 
 import type { Cell, ExperimentReport } from '../../runtime/api/report.ts';
 import { shownValue } from '../../runtime/base/expr/shown-value.ts';
-import { bestUnit, formatNumber, shownUnit } from '../../runtime/base/units/format.ts';
+import { bestUnit, formatNumber, formatWithInterval, shownUnit } from '../../runtime/base/units/format.ts';
 import { boundIn, markBound, withBounds } from '../../runtime/charts/tables/bound-marks.ts';
 import {
   cellText,
@@ -85,7 +85,9 @@ function formatColumn(column: ShownColumn, rows: ExperimentReport['rows']): Tabl
     if (typeof cell !== 'number') return String(shownValue(cell, column));
     if (!shared) return cellText(rows[row], column);
     const interval = intervalIn(rows[row], name);
-    const text = `${formatNumber(cell / shared.factor)}${interval ? ` ± ${formatNumber(interval / shared.factor, 2)}` : ''}`;
+    const text = interval
+      ? formatWithInterval(cell / shared.factor, interval / shared.factor)
+      : formatNumber(cell / shared.factor);
     return rows[row][name] === null ? `> ${text}` : markBound(text, boundIn(rows[row], name));
   };
   return {

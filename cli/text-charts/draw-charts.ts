@@ -9,13 +9,14 @@ import type { Answer, ChartModel } from '../../runtime/api/report.ts';
 import { answerBelow } from '../../runtime/charts/drawing/answer.ts';
 import { withinLimits } from '../../runtime/charts/drawing/axis-limits.ts';
 import { FORMS } from '../../runtime/charts/drawing/chart-forms.ts';
+import { chartHeading } from '../../runtime/charts/drawing/chart-heading.ts';
 import { chartNote, plotNote } from '../../runtime/charts/drawing/chart-note.ts';
 import { facetsOf, heatmapsOf } from '../../runtime/charts/drawing/facets.ts';
 import { labelledSeries, withChosen } from '../../runtime/charts/drawing/series-looks.ts';
 import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
 import { wrappedText } from '../../runtime/charts/drawing/wrapped-text.ts';
 import { networksInWords } from '../../runtime/charts/network/networks-in-words.ts';
-import { summaryTable } from '../../runtime/charts/tables/summary-table.ts';
+import { isSummary, summaryTable } from '../../runtime/charts/tables/summary-table.ts';
 import { drawBars } from './draw-bars.ts';
 import { drawField, fieldOf } from './draw-field.ts';
 import { drawSeries } from './draw-series.ts';
@@ -39,7 +40,7 @@ export function drawCharts(charts: readonly ChartModel[], { colors, width, said 
   return charts
     .map((chart) => {
       const answer = answerBelow(chart, said);
-      const title = plainText(unicodeText(chart.title));
+      const title = plainText(unicodeText(isSummary(chart) ? chart.title : chartHeading(chart)));
       // Bars begin with the names of their axes, which can be the title.
       const lines = linesOf(chart, width, paint);
       return [
@@ -80,7 +81,7 @@ function plotLines(chart: ChartModel, width: number, paint: Paint): readonly str
     ]);
   }
   if (chart.kind === 'heatmap')
-    return chart.summary ? drawSummary(summaryTable(chart, chart.summary)) : drawField(chart, width);
+    return chart.summary ? drawSummary(summaryTable(chart, chart.summary, 'names')) : drawField(chart, width);
   if (chart.note !== undefined) return [];
   if (chart.networks) {
     const lines = [...networksInWords(chart.networks), '--format pdf or --format svg draws it'];

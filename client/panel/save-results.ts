@@ -58,12 +58,17 @@ function valuesOf({ params }: ExporterDescriptor): never {
   return { ...defaultsOf(params), ...('lineEnd' in params && { lineEnd: 'crlf' }) } as never;
 }
 
+/** The formats that most users look for come first. */
+const FOR_READERS = ['pdf', 'html', 'csv'];
+
 /**
  * Lets the user choose between all rows in the format of an exporter, and the messages of one point of a collective.
  */
 async function chooseFormatOfData(report: ExperimentReport): Promise<ExporterDescriptor | PointFormat | undefined> {
   type Item = vscode.QuickPickItem & { readonly chosen?: ExporterDescriptor | PointFormat };
-  const ofAll: Item[] = exportersFor(report).map((one) => ({ label: one.name, detail: one.summary, chosen: one }));
+  const rankOf = ({ name }: ExporterDescriptor): number => [...FOR_READERS, name].indexOf(name);
+  const exporters = exportersFor(report).toSorted((a, b) => rankOf(a) - rankOf(b));
+  const ofAll: Item[] = exporters.map((one) => ({ label: one.name, detail: one.summary, chosen: one }));
   const ofPoint: Item[] = POINT_FORMATS.map((item) => ({ label: item.label, detail: item.detail, chosen: item }));
   const between: Item = { label: '', kind: vscode.QuickPickItemKind.Separator };
   const items = [...ofAll, ...(report.engines.length > 0 ? [between, ...ofPoint] : [])];

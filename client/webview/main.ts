@@ -18,6 +18,7 @@ import { fitState } from './fit-state.ts';
 import { createFold } from './fold.ts';
 import { createHeader } from './header.ts';
 import { createScrollKeeper } from './keep-scroll.ts';
+import { createLookKeeper } from './kept-looks.ts';
 import { isOtherRun } from './other-run.ts';
 import { createPointView } from './point-view.ts';
 import { createSearches } from './searches.ts';
@@ -42,6 +43,7 @@ let current: FirstView | undefined = restored ? { source: restored.source, view:
 const hidden = (restored?.hidden ?? []).map((names) => new Set(names));
 const settings = [...(restored?.charts ?? [])];
 const folds = { unfolded: new Set(restored?.unfolded), onToggle: save };
+const looks = createLookKeeper(restored?.looks);
 let isLive = restored?.isLive ?? false;
 
 /** Called with the answers to `drawChart`. */
@@ -136,7 +138,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPanel>) => {
   } else if (data?.type === 'explain') {
     point.explain(data.points);
   } else if (data?.type === 'chart') {
-    redrawn.get(data.nth)?.(data.model);
+    redrawn.get(data.nth)?.(data.model && looks.restyle(data.model));
     redrawn.delete(data.nth);
   } else if (data?.type === 'listCharts') {
     post({ type: 'charts', models: charts.shown() });
@@ -161,8 +163,9 @@ function firstView(): FirstView | undefined {
   return json ? JSON.parse(json) : undefined;
 }
 
-function show(view: ResultsView): void {
+function show(given: ResultsView): void {
   const start = performance.now();
+  const view = looks.keep(given);
   const isFirst = drawn === undefined;
   const before = drawn?.report;
   const isNewRun = drawn !== undefined && isOtherRun(drawn, view);
@@ -268,6 +271,12 @@ function save(): void {
   // During a run, the state is saved without the report, because closing the window ends the run.
   const { mark: _, ...kept } = current.view;
   const view = kept.state === 'running' ? { ...kept, report: null } : kept;
-  const shown = { hidden: hidden.map((names) => [...names]), table: table.state(), charts: settings, isLive };
+  const shown = {
+    hidden: hidden.map((names) => [...names]),
+    table: table.state(),
+    charts: settings,
+    isLive,
+    looks: looks.state(),
+  };
   vscode.setState(fitState({ version: 1, ...current, view, ...shown, unfolded: [...folds.unfolded] }));
 }

@@ -1,7 +1,10 @@
 /** Arranges the overview of a report around the first plot: at most one warning above it, and all others below. */
 
-import type { PointValues } from '../../../runtime/api/report.ts';
-import { type Overview, overviewOf } from '../../../runtime/report/overview/overview.ts';
+import type { ExperimentReport, PointValues } from '../../../runtime/api/report.ts';
+import type { AnswerTable } from '../../../runtime/report/overview/answer-table.ts';
+import { evidenceOf } from '../../../runtime/report/overview/evidence.ts';
+import { leadingChart } from '../../../runtime/report/overview/leading-chart.ts';
+import { drawsTable, type Overview, overviewOf } from '../../../runtime/report/overview/overview.ts';
 import type { ResultsView } from '../../messages.ts';
 import { element } from '../element.ts';
 import { type AnswerTableView, createAnswerTable } from './answer-table.ts';
@@ -42,18 +45,27 @@ export function createAnswerScreen(onOpenPoint: (point: PointValues) => void, on
       const isSame = experiment === view.experiment;
       experiment = view.experiment;
       isWhole &&= isSame;
-      const overview = report ? overviewOf(report, { isRunning: state === 'running', isWhole }) : undefined;
+      const full = report ? overviewOf(report, { isRunning: state === 'running', isWhole }) : undefined;
+      const isFolded =
+        !isWhole && report && drawsTable(report.charts[leadingChart(report.charts, report)], full?.table);
+      const overview = isFolded && full?.table ? withoutCells(full, full.table, report) : full;
       table.element.inert = !report && state === 'running' && isSame;
-      if (!table.element.inert) table.show(overview?.table);
-      const part = overview?.table?.part;
+      if (!table.element.inert) table.show(isFolded ? undefined : overview?.table);
+      const part = isFolded ? 'Show as a table' : overview?.table?.part;
       more.hidden = !overview?.table || !(part || isWhole);
       more.textContent = part ?? 'Show less';
-      more.title = part ? 'Show the whole table' : '';
+      more.title = part && !isFolded ? 'Show the whole table' : '';
       more.setAttribute('aria-expanded', String(isWhole));
       return { overview, ...arranged(view, overview) };
     },
   };
 }
+
+/** Above a heatmap with the same numbers, the evidence does not explain intervals and marks that only the table has. */
+const withoutCells = (overview: Overview, table: AnswerTable, report: ExperimentReport): Overview => ({
+  ...overview,
+  evidence: evidenceOf(report, { ...table, rows: [] }),
+});
 
 /** A failed claim takes the place of the warning. Of a warning with advice, only the first sentence stands above. */
 function arranged({ report }: ResultsView, overview: Overview | undefined): Omit<Arrangement, 'overview'> {

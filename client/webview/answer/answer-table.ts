@@ -28,6 +28,7 @@ export function createAnswerTable(onOpenPoint: (point: PointValues) => void): An
   // A wide table scrolls, so the keyboard must reach it.
   const root = element('div', { class: 'answer-table', tabindex: 0, role: 'region', 'aria-label': 'Comparison' });
   root.hidden = true;
+  let current: AnswerTable | undefined;
   let drawn = '';
   let rowKeys: readonly KeyButton[] = [];
   let columnKeys: readonly KeyButton[] = [];
@@ -85,6 +86,36 @@ export function createAnswerTable(onOpenPoint: (point: PointValues) => void): An
     return row;
   }
 
+  function draw(table: AnswerTable, nQuantities: number): void {
+    const shown = withUnitsAbove(withFirstQuantities(table, nQuantities));
+    const rows = shown.rows.map((row, r) => rowOf(row, rowKeys[r], table.columns.length));
+    const head = element('thead', {}, ...headOf(shown));
+    const isNarrow = nQuantities * table.columns.length === 1;
+    root.replaceChildren(element('table', { class: isNarrow && 'is-narrow' }, head, element('tbody', {}, ...rows)));
+  }
+
+  const overflows = (): boolean => root.scrollWidth > root.clientWidth + 1;
+
+  /** Draws as many companions as fit. If even the criterion is too wide, the table shows that it scrolls. */
+  function fit(): void {
+    if (!current) return;
+    const focused = [...root.querySelectorAll('button')].indexOf(document.activeElement as HTMLButtonElement);
+    let nQuantities = current.quantities.length;
+    draw(current, nQuantities);
+    while (nQuantities > 1 && overflows()) draw(current, --nQuantities);
+    root.classList.toggle('is-wide', overflows());
+    // The keys are visible after the chart has been drawn.
+    if (focused >= 0) queueMicrotask(() => root.querySelectorAll('button')[focused]?.focus({ preventScroll: true }));
+  }
+
+  let width = 0;
+  new ResizeObserver(() => {
+    if (width === root.clientWidth) return;
+    width = root.clientWidth;
+    // A change of the height inside of the observer would be reported as a loop.
+    requestAnimationFrame(() => fit());
+  }).observe(root);
+
   return {
     element: root,
     show(table) {
@@ -92,18 +123,11 @@ export function createAnswerTable(onOpenPoint: (point: PointValues) => void): An
       const next = JSON.stringify(table) ?? '';
       if (next === drawn) return;
       drawn = next;
-      const buttons = (): readonly Element[] => [...root.querySelectorAll('button')];
-      const focused = buttons().indexOf(document.activeElement!);
+      current = table;
       rowKeys = table?.rows.map(keyButton) ?? [];
       columnKeys = table?.columns.map(keyButton) ?? [];
-      if (!table) return root.replaceChildren();
-      const shown = withUnitsAbove(table);
-      const rows = shown.rows.map((row, r) => rowOf(row, rowKeys[r], table.columns.length));
-      const head = element('thead', {}, ...headOf(shown));
-      const isNarrow = table.quantities.length * table.columns.length === 1;
-      root.replaceChildren(element('table', { class: isNarrow && 'is-narrow' }, head, element('tbody', {}, ...rows)));
-      // The keys are visible after the chart has been drawn.
-      if (focused >= 0) queueMicrotask(() => root.querySelectorAll('button')[focused]?.focus({ preventScroll: true }));
+      if (table) fit();
+      else root.replaceChildren();
     },
     showKeys(keys, hidden, options) {
       legend = options;
@@ -126,8 +150,15 @@ export function createAnswerTable(onOpenPoint: (point: PointValues) => void): An
       showSide(rowKeys, keys?.rows);
       showSide(columnKeys, keys?.columns);
       root.classList.toggle('has-keys', Boolean(keys?.rows.length));
+      // The keys take room.
+      if (overflows() && !root.classList.contains('is-wide')) fit();
     },
   };
+}
+
+function withFirstQuantities(table: AnswerTable, count: number): AnswerTable {
+  const rows = table.rows.map((row) => ({ ...row, cells: row.cells.slice(0, count * table.columns.length) }));
+  return { ...table, quantities: table.quantities.slice(0, count), rows };
 }
 
 /** A grid is narrower if the unit that all its values share is in its heading. */

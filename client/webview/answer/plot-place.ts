@@ -3,6 +3,10 @@
 /** The parts between the header and the plot. The form for other axes does not count, because the user opens it. */
 const ABOVE_PLOT = '.is-leading > .chart-head, .is-leading .above-plot';
 
+const FIRST_BELOW = '.below-plot > .reason:not([hidden]), .below-plot > .details:not([hidden]) > *';
+/** px for two lines. They are kept during a run, so that the usual reason does not resize the plot. */
+const LEAST_BELOW = 36;
+
 export interface PlotPlace {
   /** To be called before and after a view is drawn. */
   update(isRunning: boolean): void;
@@ -25,6 +29,8 @@ export function createPlotPlace(header: HTMLElement): PlotPlace {
     document.body.classList.toggle('is-held', held !== undefined);
     const above = heights().reduce((sum, height) => sum + height, 0);
     document.body.style.setProperty('--above-plot', `${above}px`);
+    const below = isRunning ? 0 : (document.querySelector(FIRST_BELOW)?.getBoundingClientRect().height ?? 0);
+    document.body.style.setProperty('--below-plot', `${Math.max(LEAST_BELOW, below)}px`);
   }
 
   let width = window.innerWidth;

@@ -1,6 +1,8 @@
 /** The frame of all charts: title, legend and tools. */
+
 import type { ChartModel, ExperimentReport } from '../../../runtime/api/report.ts';
 import { answerBelow } from '../../../runtime/charts/drawing/answer.ts';
+import { chartHeading, titleOfAxes } from '../../../runtime/charts/drawing/chart-heading.ts';
 import { isCurveChart } from '../../../runtime/charts/drawing/is-curve.ts';
 import { element, svgElement, withBoldNames } from '../element.ts';
 import { labelNode } from './label-node.ts';
@@ -49,7 +51,7 @@ export function createChartCard(
       const said = answerBelow(chart, report.answer);
       answer.hidden = said === undefined || said === report.previousAnswer;
       answer.replaceChildren(...(said === undefined ? [] : withBoldNames(said)));
-      heading.replaceChildren(labelNode(title));
+      heading.replaceChildren(labelNode(chartHeading(chart)));
       // Screen readers still find the heading.
       heading.classList.toggle(
         'visually-hidden',
@@ -62,10 +64,8 @@ export function createChartCard(
 
 /** The title of a default plot names its axes. Among further charts, it also tells default curves from each other. */
 function repeatsAxes(chart: ChartModel, isLeading: boolean): boolean {
-  const { title, x, y } = chart;
-  // A `chart` line without a title gets one from its axes.
-  const ofAxes =
-    chart.kind === 'heatmap' ? `${chart.value.label} over ${x.label} and ${y.label}` : `${y.label} over ${x.label}`;
+  const { title } = chart;
+  const ofAxes = titleOfAxes(chart);
   if (isLeading && !chart.facets && [ofAxes, `${ofAxes} (unfinished)`].includes(title)) return true;
   if (chart.kind === 'heatmap' || !chart.isDefault || chart.isStacked || chart.facets || chart.networks) return false;
   if (isLeading) return chart.unfinished !== 'all';

@@ -5,6 +5,7 @@
 
 import type { ChartChoice } from '../../../runtime/api/chart.ts';
 import type { ChartModel, SeriesChartModel } from '../../../runtime/api/report.ts';
+import { chartHeading } from '../../../runtime/charts/drawing/chart-heading.ts';
 import { chartNote } from '../../../runtime/charts/drawing/chart-note.ts';
 import { liesFlat } from '../../../runtime/charts/drawing/flat-chart.ts';
 import { isCurveChart } from '../../../runtime/charts/drawing/is-curve.ts';
@@ -259,7 +260,12 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     image() {
       const picture = plot.picture();
       if (!shown || !picture || hasMuted) return undefined;
-      const frame = { title: shown.title, theme: readTheme(), legend: seriesIn(shown), titles: titlesOf(shown) };
+      const frame = {
+        title: chartHeading(shown),
+        theme: readTheme(),
+        legend: seriesIn(shown),
+        titles: titlesOf(shown),
+      };
       return chartImage({ ...picture, ...frame, note: chartNote(shown) });
     },
     dispose() {

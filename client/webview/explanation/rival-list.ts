@@ -1,5 +1,7 @@
 /** The list from which a second point is chosen. */
+
 import type { ExperimentReport } from '../../../runtime/api/report.ts';
+import { placesBySetting } from '../../../runtime/charts/tables/rows-by-setting.ts';
 import { element } from '../element.ts';
 import type { Row } from '../table/row-of-point.ts';
 import type { CollectiveHost } from './collective-view.ts';
@@ -16,7 +18,7 @@ export const countDifferences = (a: Row, b: Row, axes: Axes): number =>
 /** Names the points, and puts the list into `container`. */
 export function showRivals(
   container: HTMLElement,
-  report: Pick<ExperimentReport, 'rows' | 'axes'>,
+  report: Pick<ExperimentReport, 'rows' | 'axes' | 'searches'>,
   points: readonly OpenedPoint[],
   host: Host,
 ): void {
@@ -29,14 +31,15 @@ export function showRivals(
 
 /** Offers the points that differ least from `open` first. `undefined` if there is no other point. */
 function rivalList(
-  { rows, axes }: Pick<ExperimentReport, 'rows' | 'axes'>,
+  report: Pick<ExperimentReport, 'rows' | 'axes' | 'searches'>,
   open: Row,
   rival: Row | undefined,
   { nameBeside, onCompare }: Host,
 ): HTMLElement | undefined {
+  const { rows, axes } = report;
   const isRival = (row: Row): boolean => rival !== undefined && countDifferences(row, rival, axes) === 0;
-  const offered = rows
-    .map((row) => ({ row, distance: countDifferences(row, open, axes) }))
+  const offered = placesBySetting(report)
+    .map((place) => ({ row: rows[place], distance: countDifferences(rows[place], open, axes) }))
     .filter(({ distance }) => distance > 0)
     .sort((a, b) => a.distance - b.distance)
     .filter(({ row }, index) => index < MAX_OFFERED || isRival(row));

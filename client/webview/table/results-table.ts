@@ -9,6 +9,7 @@ import { exactCell } from '../../../runtime/charts/drawing/format-cell.ts';
 import { shortLabels } from '../../../runtime/charts/drawing/short-labels.ts';
 import { withBounds } from '../../../runtime/charts/tables/bound-marks.ts';
 import { leadingColumns } from '../../../runtime/charts/tables/leading-columns.ts';
+import { placesBySetting } from '../../../runtime/charts/tables/rows-by-setting.ts';
 import {
   cellText,
   hasSeeds,
@@ -88,6 +89,7 @@ export function createResultsTable({ onOpenPoint, onChange, before }: ResultsTab
   let rows: readonly Row[] = [];
   let columns: readonly Column[] = [];
   let places: readonly number[] = [];
+  let usualPlaces: readonly number[] = [];
   let sorting: Sorting | undefined = before?.sorting;
   let drawnHead = '';
   let nMeasured = 0;
@@ -108,7 +110,7 @@ export function createResultsTable({ onOpenPoint, onChange, before }: ResultsTab
   function arrange(): void {
     const isWanted = rowFilter(filter.value);
     const words = columns.filter(({ isAxis, isFigure }) => isAxis || !isFigure);
-    places = sortedPlaces(rows, sorting);
+    places = sortedPlaces(rows, sorting, usualPlaces);
     if (filter.value.trim() !== '')
       places = places.filter((place) => isWanted(words.map((column) => cellText(rows[place], column))));
     nFound.textContent = places.length < rows.length ? `${places.length} of ${rows.length} rows` : '';
@@ -217,6 +219,7 @@ export function createResultsTable({ onOpenPoint, onChange, before }: ResultsTab
     const isSingle = report.progress.total === (all.checked || !hasSeeds(report) ? 1 : report.progress.seeds);
     root.classList.toggle('is-single', isSingle);
     rows = shown.rows;
+    usualPlaces = placesBySetting(shown);
     columns = all.checked
       ? columnsOf(axes, [...metrics, ...folded], rows)
       : columnsOf(tellingAxes({ ...shown, axes }), metrics, rows).map((column) => withShortTexts(column, rows));

@@ -12,20 +12,21 @@ export function nextSorting(before: Sorting | undefined, column: string): Sortin
   return before.isDescending ? undefined : { column, isDescending: true };
 }
 
-/** Indices of rows. Missing values come last in both directions; equal rows keep their order. */
+/** Indices of rows. Missing values come last in both directions; equal rows keep their `usual` order. */
 export function sortedPlaces(
   rows: readonly Readonly<Record<string, Cell>>[],
   sorting: Sorting | undefined,
+  usual: readonly number[] = [...rows.keys()],
 ): readonly number[] {
-  const places = rows.map((_, place) => place);
+  const places = [...usual];
   if (!sorting) return places;
   const { column, isDescending } = sorting;
   const cells = rows.map((row) => row[column] ?? null);
   const sign = isDescending ? -1 : 1;
   return places.sort((a, b) => {
     const [one, other] = [cells[a], cells[b]];
-    if (one === null || other === null) return Number(one === null) - Number(other === null) || a - b;
-    return sign * compare(one, other) || a - b;
+    if (one === null || other === null) return Number(one === null) - Number(other === null);
+    return sign * compare(one, other);
   });
 }
 

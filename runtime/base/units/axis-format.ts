@@ -2,7 +2,9 @@
  * Formats the values of a chart axis. A linear axis has one unit, which is in its title (`busBandwidth [GB/s]`), and
  * plain numbers at its ticks. A logarithmic one spans several units, so each tick has its own (`32 KiB`, `1 MiB`).
  */
+
 import type { ChartModelAxis } from '../../api/report.ts';
+import { nameInWords } from '../text/name-in-words.ts';
 import { MAX_DIGITS } from './distinct-digits.ts';
 import { bestUnit, commonUnit, DIGITS, formatNumber, formatQuantity, shownUnit } from './format.ts';
 import { powerOfTenTicks, powerOfTwoTicks } from './ticks.ts';
@@ -115,4 +117,5 @@ function tickDollars(value: number, digits: number): string {
 }
 
 /** The text at an axis, without its unit. */
-export const axisTitle = ({ title, label }: ChartModelAxis): string => title ?? label;
+export const axisTitle = ({ title, label }: ChartModelAxis): string =>
+  title ?? label.split(', ').map(nameInWords).join(', ');

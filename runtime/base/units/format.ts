@@ -96,6 +96,27 @@ export function formatNumber(value: number, digits = DIGITS): string {
   return String(Number(value.toPrecision(digits)));
 }
 
+/** `0.662 ± 0.071`: the interval has two significant digits, and the mean as many decimals. */
+export function formatWithInterval(mean: number, interval: number): string {
+  const powerOf = (value: number): number => Number(value.toExponential(1).split('e')[1]);
+  const largest = powerOf(Math.max(Math.abs(mean), interval));
+  const exponent = largest >= 9 || largest < -4 ? largest : 0;
+  const decimals = Math.max(0, 1 - powerOf(interval) + exponent);
+  // Such an interval comes from rounding rather than from the seeds.
+  if (!(decimals <= 9)) return `${formatNumber(mean)} ± ${formatNumber(interval, 2)}`;
+  const print = (value: number): string =>
+    `${(value / 10 ** exponent).toFixed(decimals)}${exponent ? `e${exponent}` : ''}`;
+  return `${print(mean)} ± ${print(interval)}`;
+}
+
+/** The same with a unit: `31.20 ± 0.83 s`. */
+export function formatQuantityWithInterval(mean: number, interval: number, unit: string): string {
+  const shared = bestUnit(mean, unit);
+  if (shared) return `${formatWithInterval(mean / shared.factor, interval / shared.factor)} ${shared.symbol}`;
+  if (unit === '$') return `${formatQuantity(mean, unit)} ± ${formatQuantity(interval, unit, 2)}`;
+  return `${formatWithInterval(mean, interval)} ${unit}`.trim();
+}
+
 /** `1.23e9`, with at most `digits` significant digits. */
 export const formatExponential = (value: number, digits: number): string =>
   Number(value.toPrecision(digits)).toExponential().replace('e+', 'e');

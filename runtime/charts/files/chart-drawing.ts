@@ -3,6 +3,7 @@
 import type { ChartModel, HeatmapModel, SeriesChartModel } from '../../api/report.ts';
 import { axisTitle } from '../../base/units/axis-format.ts';
 import { withinLimits } from '../drawing/axis-limits.ts';
+import { chartHeading } from '../drawing/chart-heading.ts';
 import { chartNote, plotNote } from '../drawing/chart-note.ts';
 import { clipped } from '../drawing/clip-shapes.ts';
 import { colourScale } from '../drawing/colour-scale.ts';
@@ -47,7 +48,7 @@ export function chartDrawing(chart: ChartModel, isAlone: boolean): Drawing {
   );
   const usual = Math.min(PLOT.share * width, printed === undefined ? PLOT.most : PLOT.onPaper);
   const height = chart.kind !== 'heatmap' && chart.isPlane ? Math.min(width, PLOT.plane) : usual;
-  const title = texts(isAlone ? chart.title : '', 0, width, { isBold: true });
+  const title = texts(isAlone ? chartHeading(chart) : '', 0, width, { isBold: true });
   const top = title.bottom + 4;
   const body =
     table && cells

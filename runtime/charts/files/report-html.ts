@@ -9,6 +9,7 @@ import type { RunInput } from '../../api/run-input.ts';
 import { escapeMarkup, tag } from '../../base/text/markup.ts';
 import { measuredText } from '../../base/units/measured-text.ts';
 import { answerBelow } from '../drawing/answer.ts';
+import { chartHeading } from '../drawing/chart-heading.ts';
 import { chartNote } from '../drawing/chart-note.ts';
 import { answersOfSearches } from '../drawing/search-answer.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
@@ -87,7 +88,8 @@ function experimentOf(report: ExperimentReport, isOneOfMany: boolean): string {
     ...(origin ? [origin.file, `seed ${origin.seed}`, ...(origin.set ?? []), `Syncline ${origin.syncline}`] : []),
   ];
   const drawings = charts.map((chart) => {
-    const name = chart.title && chart.title !== title ? `<h3>${escapeMarkup(unicodeText(chart.title))}</h3>` : '';
+    const name =
+      chart.title && chart.title !== title ? `<h3>${escapeMarkup(unicodeText(chartHeading(chart)))}</h3>` : '';
     const answer = answerBelow(chart, report.answer);
     const words = answer === undefined ? '' : `<p>${withNames(answer)}</p>`;
     const note =

@@ -13,6 +13,7 @@ import type {
 } from '../../api/report.ts';
 import { withinLimits } from '../drawing/axis-limits.ts';
 import { FORMS } from '../drawing/chart-forms.ts';
+import { chartHeading } from '../drawing/chart-heading.ts';
 import { valuesNote } from '../drawing/chart-note.ts';
 import type { ColouredCells } from '../drawing/colour-scale.ts';
 import { colourScale } from '../drawing/colour-scale.ts';
@@ -72,7 +73,7 @@ function firstFigure({ experiment, axes, metrics }: ExperimentReport): Specifica
 }
 
 function viewOf(chart: ChartModel): Specification {
-  const text = unicodeText(chart.title);
+  const text = unicodeText(chartHeading(chart));
   const lines = [
     chart.kind === 'heatmap' && chart.summary ? '' : chart.caption,
     chart.incomplete,

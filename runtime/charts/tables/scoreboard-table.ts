@@ -19,7 +19,7 @@ export function scoreboardTable({
   const shorter = Math.min(nRows, nColumns);
   if (shorter < 2 || shorter > MAX_COLUMNS || Math.max(nRows, nColumns) > MAX_ROWS) return undefined;
   if (charts.filter(isSummary).some((chart) => valuesOf(chart) === valuesOf(scoreboard))) return undefined;
-  const table = summaryTable(scoreboard, scoreboard.summary);
+  const table = summaryTable(scoreboard, scoreboard.summary, 'names');
   return nColumns > Math.max(FEW_COLUMNS, nRows) ? transposed(table) : table;
 }
 

@@ -50,7 +50,7 @@ export function searchTable(searches: readonly SearchResult[], report: Experimen
     return { ...model, value: { ...model.value, shownAs: metrics.find(({ name }) => name === label)?.shownAs } };
   });
   const joined = joinTables(models);
-  const results = summaryTable(joined, { ...(joined.summary as TableSummary), nSeeds });
+  const results = summaryTable(joined, { ...(joined.summary as TableSummary), nSeeds }, 'names');
   const texts = [
     settings.map(({ name }) => name),
     ...rows.map(({ values }) =>

@@ -12,14 +12,7 @@ import { spreadOf } from '../../base/expr/intervals.ts';
 import { shownValue } from '../../base/expr/shown-value.ts';
 import { equalWithinRounding } from '../../base/numbers/rounding.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
-import {
-  bestUnit,
-  commonSystem,
-  formatNumber,
-  formatQuantity,
-  shownUnit,
-  type UnitSystem,
-} from '../../base/units/format.ts';
+import { commonSystem, formatQuantityWithInterval, shownUnit, type UnitSystem } from '../../base/units/format.ts';
 import { readableCell } from '../drawing/format-cell.ts';
 import { boundIn, markBound, withBounds } from './bound-marks.ts';
 import { pointKey } from './point-key.ts';
@@ -124,7 +117,7 @@ export function withUnitSystems(metrics: readonly ReportColumn[], rows: readonly
   });
 }
 
-/** `31.2 s`, with an interval `31.2 ± 0.8 s`, or as a bound: `≤ 65 GB/s`, `> 40 s`. */
+/** `31.2 s`, with an interval `31.20 ± 0.83 s`, or as a bound: `≤ 65 GB/s`, `> 40 s`. */
 export const cellText = (row: Row, column: ShownColumn): string =>
   markBound(valueText(row, column), boundIn(row, column.name));
 
@@ -133,7 +126,5 @@ function valueText(row: Row, column: ShownColumn): string {
   const lowerBound = lowerBoundIn(row, column.name);
   if (lowerBound !== undefined) return `> ${readableCell(lowerBound, unit)}`;
   if (interval === undefined || typeof cell !== 'number') return readableCell(shownValue(cell, column), unit);
-  const shared = bestUnit(cell, unit);
-  if (!shared) return `${formatQuantity(cell, unit)} ± ${formatQuantity(interval, unit, 2)}`;
-  return `${formatNumber(cell / shared.factor)} ± ${formatNumber(interval / shared.factor, 2)} ${shared.symbol}`;
+  return formatQuantityWithInterval(cell, interval, unit);
 }

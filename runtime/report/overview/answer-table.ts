@@ -11,6 +11,7 @@
 import type { Criterion } from '../../api/comparison.ts';
 import type { ExperimentReport, HeatmapModel, PointValues, TableCompanion, TableSummary } from '../../api/report.ts';
 import { compareWithinRounding } from '../../base/numbers/rounding.ts';
+import { nameInWords, withNamesInWords } from '../../base/text/name-in-words.ts';
 import { directionOfBest } from '../../charts/drawing/metric-direction.ts';
 import { valueHeadings } from '../../charts/drawing/short-labels.ts';
 import { countOfArrivals, isSummary } from '../../charts/tables/summary-table.ts';
@@ -34,8 +35,10 @@ export interface Heading {
 export interface AnswerTable {
   /** The axes of the rows. */
   readonly corner: string;
-  /** The criterion, and then its companions. */
+  /** The criterion, and then its companions, in words. */
   readonly quantities: readonly string[];
+  /** Their names in the rows of the report. */
+  readonly metrics: readonly string[];
   /** Each quantity has all of them. A single column has no label. */
   readonly columns: readonly Heading[];
   /** `cells` has the columns of the first quantity, then the columns of the second. */
@@ -112,15 +115,19 @@ export function answerTable(
     ...entries.map((column) => criterionCells(column, board, markOf, isWhole || columns.length <= FEW_COLUMNS)),
     ...companions.flatMap((companion) => entries.map((column) => companionCells(column, companion))),
   ];
+  const others = companions.map(({ quantity }) => quantity.label);
+  // Under the heading `period`, a row needs only its value.
+  const prefix = columns.length === 1 ? `${corner} = ` : undefined;
   const part =
     (rows.length < all.length && `${rows.length} of ${all.length} rows`) ||
     (columns.length < columnLabels.length && `${columns.length} of ${columnLabels.length} columns`);
   return {
-    corner,
-    quantities: [criterionHeading(comparison.criteria[0]), ...companions.map(({ quantity }) => quantity.label)],
+    corner: corner.split(', ').map(nameInWords).join(', '),
+    quantities: [criterionHeading(comparison.criteria[0]), ...others.map(nameInWords)],
+    metrics: [comparison.criteria[0].quantity.label, ...others],
     columns: columns.map((c) => ({ label: columnLabels[c], points: pointsOf(all.map((row) => row.entries[c])) })),
     rows: rows.map(({ label, entries: own }, r) => ({
-      label,
+      label: prefix && label.startsWith(prefix) ? label.slice(prefix.length) : label,
       points: pointsOf(own),
       cells: cells.map((column) => column[r]),
     })),
@@ -191,9 +198,10 @@ function chosenColumns(leadersAt: readonly string[]): readonly number[] {
 /** The headline says what has to be reached, so a cost needs only its noun. */
 function criterionHeading(criterion: Criterion): string {
   const { form, quantity } = criterion;
-  if (form === 'total') return criterionText(criterion);
-  if (form !== 'target' && form !== 'arrival') return quantity.label;
-  return quantity.unit === 's' ? 'time' : quantity.label === 'step' ? 'steps' : quantity.label;
+  if (form === 'total') return withNamesInWords(criterionText(criterion), [quantity.label]);
+  const words = nameInWords(quantity.label);
+  if (form !== 'target' && form !== 'arrival') return words;
+  return quantity.unit === 's' ? 'time' : quantity.label === 'step' ? 'steps' : words;
 }
 
 function criterionCells(

@@ -1,6 +1,7 @@
 /** The line under the table of the answer: what its numbers rest on, and what qualifies its verdict. */
 
 import type { ExperimentReport } from '../../api/report.ts';
+import { extent } from '../../base/numbers/extent.ts';
 import { isSummary } from '../../charts/tables/summary-table.ts';
 import { verdictOf } from '../notes/headline.ts';
 import type { AnswerTable } from './answer-table.ts';
@@ -28,8 +29,19 @@ export function evidenceOf(report: ExperimentReport, table: AnswerTable): readon
     cells.some(({ mark }) => mark === 'noisy') && '? too noisy to rank',
     verdict?.statements?.some(({ kind }) => kind === 'fewSeeds') && 'too few seeds to confirm a large difference',
     ranked.some(({ lead }) => lead?.isWithinResolution) && 'leads within the resolution of `every`',
-    comparison.trend?.isBestAtEnd && 'best at the end of the range',
+    (comparison.trend?.isBestAtEnd || isBestOnEdge(report)) && 'best at the end of the range',
   ].filter((phrase) => typeof phrase === 'string');
+}
+
+/** Whether the winner of a grid of settings has the first or the last of at least three numbers on an axis, other than 0. */
+function isBestOnEdge({ comparison, rows }: ExperimentReport): boolean {
+  const [{ winner, ranking }, ...others] = comparison?.criteria[0].conditions ?? [{ ranking: [] }];
+  const settings = Object.entries((winner && others.length === 0 && ranking[0].axes) || {});
+  if (settings.length < 2 || settings.some(([, value]) => typeof value !== 'number')) return false;
+  return settings.some(([axis, value]) => {
+    const tried = [...new Set(rows.map((row) => Number(row[axis])))];
+    return tried.length >= 3 && value !== 0 && extent(tried).includes(Number(value));
+  });
 }
 
 /** Joins phrases, and begins with a capital. */

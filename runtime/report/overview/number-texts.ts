@@ -24,6 +24,8 @@ export interface NumberText {
 const DIGITS = { least: 3, most: 6 } as const;
 /** Numbers outside of these powers of ten have an exponent. */
 const PLAIN_POWERS = { least: -3, most: 6 } as const;
+/** An interval that is far smaller or larger than its mean gets its own exponent instead. */
+const MOST_ADDED_DIGITS = 3;
 /** A bound that lacks only this fraction of its last digit is not rounded outwards. */
 const ROUNDING = 1e-6;
 
@@ -50,25 +52,27 @@ function numberText({ mean, interval, bound }: Estimate, unit: string, digits: n
   const power = powerOf(value, digits);
   const isPlain = power >= PLAIN_POWERS.least && power <= PLAIN_POWERS.most;
   const isWhole = isPlain && !interval && Number.isInteger(value);
-  const decimals = isWhole ? 0 : isPlain ? Math.max(0, digits - 1 - power) : digits - 1 - power;
+  const usual = isWhole ? 0 : isPlain ? Math.max(0, digits - 1 - power) : digits - 1 - power;
+  // A mean and its interval have the same decimals, and more if the interval would otherwise be 0.
+  const needed = interval ? -powerOf(interval / factor, 1) : usual;
+  const isTiny = needed > usual + MOST_ADDED_DIGITS;
+  const decimals = isTiny ? usual : Math.max(usual, needed);
+  const print = (number: number): string =>
+    isPlain ? fixed(number, decimals) : `${fixed(number / 10 ** power, decimals + power)}e${power}`;
+  const isApart = (width: number): boolean =>
+    isTiny || powerOf(width / factor, 1) > (isPlain ? PLAIN_POWERS.most : power + MOST_ADDED_DIGITS);
   const steps = value * 10 ** decimals;
   const isLower = bound === 'lower' || bound === 'exceeded';
   const outwards = bound === 'upper' ? Math.ceil(steps - ROUNDING) : isLower ? Math.floor(steps + ROUNDING) : steps;
   const rounded = outwards / 10 ** decimals;
-  const number = `${unit === '$' ? '$' : ''}${isPlain ? fixed(rounded, decimals) : scientific(rounded, digits)}`;
+  const number = `${unit === '$' ? '$' : ''}${print(rounded)}`;
   return {
     text: bound === 'exceeded' ? `> ${number}` : markBound(number, bound ?? undefined),
-    ...(interval && { interval: `± ${intervalText(interval / factor, isPlain ? decimals : undefined)}` }),
+    ...(interval && {
+      interval: `± ${isApart(interval) ? scientific(interval / factor, 2) : print(interval / factor)}`,
+    }),
     unit: symbol,
   };
-}
-
-/** It has the decimals of its mean, and more if it would otherwise be 0. */
-function intervalText(interval: number, decimals: number | undefined): string {
-  const power = powerOf(interval, 1);
-  if (decimals === undefined || power < PLAIN_POWERS.least - 2 || power > PLAIN_POWERS.most)
-    return scientific(interval, 2);
-  return fixed(interval, Math.max(decimals, -power));
 }
 
 const fixed = (value: number, decimals: number): string =>

@@ -3,6 +3,7 @@
 import type { Note } from '../../api/note.ts';
 import type { ChartModel, ExperimentReport } from '../../api/report.ts';
 import { DATA_CODE } from '../../base/notes/data-note.ts';
+import { withNamesInWords } from '../../base/text/name-in-words.ts';
 import { withCommas } from '../../base/units/format.ts';
 import { isSummary } from '../../charts/tables/summary-table.ts';
 import { asSentence, sortNotes, verdictOf } from '../notes/headline.ts';
@@ -46,11 +47,14 @@ export function overviewOf(report: ExperimentReport, options: TableOptions = {})
   const isOfPlans = verdict.some(({ code }) => code.startsWith('plan/'));
   const isShort = table !== undefined && first?.data?.headline !== undefined && !isOfPlans;
   const short = verdict.flatMap(({ data }) => data?.headline ?? []).join(' ');
+  const untold = isShort ? further.filter(({ data }) => data?.headline === undefined) : [];
+  const names = report.metrics.map(({ name }) => name);
+  const headline = isShort ? `${report.answer?.isPartial ? 'So far: ' : ''}${short}` : whole;
   return {
-    headline: isShort ? `${report.answer?.isPartial ? 'So far: ' : ''}${short}` : whole,
+    headline: headline && withNamesInWords(headline, names),
     isShort,
     warnings,
-    details: [...(isShort ? further.map(({ text }) => text) : []), ...remarks],
+    details: [...untold.map(({ text }) => withNamesInWords(text, names)), ...remarks],
     notes,
     table,
     evidence,
@@ -68,6 +72,15 @@ export const repeatsTable = (
   isSummary(chart) &&
   chart.isDefault === true &&
   chart.title === scoreboard?.title;
+
+/** Whether a heatmap draws the numbers of the table, which is a grid of the criterion. */
+export function drawsTable(chart: ChartModel | undefined, table: AnswerTable | undefined): boolean {
+  if (chart?.kind !== 'heatmap' || chart.summary || chart.facets || !table || table.columns.length < 2) return false;
+  const [{ points }] = table.rows;
+  const axes = [chart.x.label, chart.y.label];
+  const hasSameAxes = points.length > 0 && String(Object.keys(points[0]).sort()) === String(axes.sort());
+  return hasSameAxes && chart.value.label === table.metrics[0];
+}
 
 /** A search does not know the number of its runs in advance. */
 function progressOf({ progress: { done, total }, searches }: ExperimentReport): string {
