@@ -127,7 +127,10 @@ describe('the verdict of a random training', () => {
         const subject = `lower ${{ final: 'loss', total: 'wallClock' }[form as string] ?? 'wallClock to loss'} of`;
         const sentence = report.answer?.sentences?.find(({ data }) => String(data?.subject).startsWith(subject));
         if (form === report.comparison?.criteria[0].form) assert.ok(sentence || nLeaders === 0, where);
-        const text = sentence?.text ?? '';
+        // Beside an open race, the second sentence has a clause on the final values, and one on the totals.
+        const clausesOf = (whole = ''): string[] => whole.split(/; (?=[^;]* finish(?:es)? first)/);
+        const ofTotals = form === 'total' && clausesOf(report.answer?.sentences?.[1]?.text)[1];
+        const text = sentence ? clausesOf(sentence.text)[0] : ofTotals || '';
         if (/ runs reached/.test(text)) assert.ok(text.startsWith(`${reached.length} of ${runs.length} runs`), where);
         const [best, next] = valued.map(({ value }) => Number(value));
         const printed = text.replace(/\d+ of \d+|at most 1 %|\d more|All \d|\d seeds are/g, '');

@@ -77,7 +77,7 @@ describe('the verdict of trainings that take different times', () => {
     );
     assert.match(
       await close(0.00101),
-      /^`b` ends with the lowest loss: .*\. `a` finishes first: 900 s for `a` and 918 s for `b`\.$/,
+      /^There is no clear winner in the time .*\. `b` ends with the lowest loss: .*; `a` finishes first: 900 s for `a` and 918 s for `b`\.$/,
     );
   });
 });
