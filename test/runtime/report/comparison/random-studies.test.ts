@@ -113,7 +113,8 @@ describe('the verdict of a random training', () => {
             .filter(({ axes }) => axes.name === name)
             .map(({ metrics, trace }) => {
               if (form !== 'arrival') return Number(form === 'final' ? metrics.loss : metrics.elapsedTime);
-              return Number(trace?.values.wallClock[trace.values.loss.findIndex((loss) => Number(loss) <= level)]);
+              const { wallClock = [], loss = [] } = (trace?.atAverages ?? trace)?.values ?? {};
+              return Number(wallClock[loss.findIndex((one) => Number(one) <= level)]);
             });
           // A noisy curve can touch the level between two earlier samples.
           const least = form === 'arrival' && !lines[0].includes('noise: 0)') ? 0 : earliest;
