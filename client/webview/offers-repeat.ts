@@ -5,5 +5,6 @@ export function offersRepeat({ report, state, isQuick, changed, from, isComparis
   // In these cases, the file may already have more seeds than the results.
   if (!report || state !== 'done' || isQuick || changed || from !== undefined || isComparison) return false;
   const sentences = report.answer?.sentences ?? [];
-  return report.expectations.some(({ oneSeed }) => oneSeed) || sentences.some(({ data }) => data?.oneSeed === true);
+  const needsSeeds = sentences.some(({ data }) => data?.oneSeed === true || data?.needsSeeds === true);
+  return needsSeeds || report.expectations.some(({ oneSeed }) => oneSeed);
 }

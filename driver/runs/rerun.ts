@@ -30,6 +30,7 @@ import { usingTorch } from '../with-torch.ts';
 import { continuedOut } from './continued-out.ts';
 import { type CurrentInputs, currentInputs } from './current-inputs.ts';
 import { finishedWork, reusedFrom } from './finished-work.ts';
+import { movedBestPoints } from './moved-best-points.ts';
 import { copyProject, type ProjectCopy } from './project-copy.ts';
 import { type ExecuteRun, type RecordedOutcome, runRecorded } from './run-recorded.ts';
 
@@ -159,17 +160,20 @@ async function planTexts(
   return { planned, prepared: prepareRuns(planned, chosen, changes, environment.catalog)[0], current };
 }
 
-async function repeat({ original, text, file, current, environment, execute }: Replanned): Promise<RecordedOutcome> {
+async function repeat(replanned: Replanned): Promise<RecordedOutcome> {
+  const { original, text, file, prepared, current, environment, execute } = replanned;
   const { id, set, seed } = original;
   const { changedPlugin, ...facts } = current;
   environment.torch?.ignoreCheckpoints();
   const origin = originOf(file, { set, quick: isQuickRun(original) }, environment);
   const outcome = await execute({ origin, seed, fresh: true, facts });
   if (outcome.end !== 'finished') return outcome;
-  const compared = compareRecords(recordsIn(text, `${id}.jsonl`), outcome.records);
+  const records = recordsIn(text, `${id}.jsonl`);
+  const compared = compareRecords(records, outcome.records);
+  const moved = compared?.isSame && movedBestPoints(prepared.experiment, records, outcome.records);
   const [changed = changedPlugin] = changedPaths(hashesOf(original), hashesOf(outcome.run));
   const changes = [...(changed ? [`${changed} has changed`] : []), ...changedVersions(original, outcome.run)];
-  const cause = changes.map((change) => `; ${change}`).join('');
+  const cause = [...(moved ? [moved] : []), ...changes].map((change) => `; ${change}`).join('');
   const note = `repeats run ${id}: ${compared?.text ?? 'it has no results to compare with'}${cause}`;
   return { ...outcome, verdict: { note, repeats: compared && { id, isSame: compared.isSame } } };
 }

@@ -1,5 +1,6 @@
 /** What follows the first plot: one row of next steps, the reason or what a rerun has changed, and further sentences. */
 
+import type { ExperimentReport } from '../../../runtime/api/report.ts';
 import { OFFERED_REPEAT } from '../../../runtime/api/write-request.ts';
 import { pointsToExplain } from '../../../runtime/report/explanation/points-to-explain.ts';
 import { pointName } from '../../../runtime/report/looks/point-look.ts';
@@ -30,7 +31,7 @@ export interface NextStepsOptions {
 export function createNextSteps({ post, tune, onExplain, onLeave }: NextStepsOptions): NextSteps {
   const button = (name: string, text: string): HTMLButtonElement =>
     element('button', { type: 'button', class: `action ${name}` }, text);
-  const repeat = button('repeat', `Run ${OFFERED_REPEAT} seeds`);
+  const repeat = button('repeat', '');
   const explain = button('explain', 'Explain');
   const failed = button('failed', '');
   const steps = element('div', { class: 'next-steps' }, repeat, tune.element, explain, failed);
@@ -39,7 +40,6 @@ export function createNextSteps({ post, tune, onExplain, onLeave }: NextStepsOpt
   const warnings = createSentenceList('warnings');
   const changeOf = createRerunSentence();
   let points: readonly Row[] = [];
-  repeat.title = `These results rest on one random seed. Write "repeat ${OFFERED_REPEAT}" into the file, and run it`;
   repeat.addEventListener('click', () => {
     onLeave();
     post({ type: 'writeRepeat' });
@@ -63,6 +63,10 @@ export function createNextSteps({ post, tune, onExplain, onLeave }: NextStepsOpt
       explain.hidden = points.length === 0;
       explain.title = `Run ${names.join(' and ') || 'it'} again with one change at a time, and list the changes that help`;
       repeat.hidden = !offersRepeat(view);
+      const isTuned = report !== null && hasChosenSettings(report);
+      repeat.textContent = `${isTuned ? 'Tune on' : 'Run'} ${OFFERED_REPEAT} seeds`;
+      const why = isTuned ? 'Too few seeds have chosen these settings' : 'These results rest on one random seed';
+      repeat.title = `${why}. Write "repeat ${OFFERED_REPEAT}" into the file, and run it`;
       const nFailed = final?.expectations.filter(({ passed }) => passed === false).length ?? 0;
       failed.hidden = nFailed < 2;
       failed.textContent = `Show ${nFailed} failed claims`;
@@ -73,6 +77,10 @@ export function createNextSteps({ post, tune, onExplain, onLeave }: NextStepsOpt
     },
   };
 }
+
+const hasChosenSettings = ({ searches, comparison }: ExperimentReport): boolean =>
+  searches !== undefined ||
+  comparison?.criteria[0].conditions.some(({ ranking }) => ranking.some(({ tuned }) => tuned)) === true;
 
 /** In a narrow panel, the claims are far below. */
 function showFailedClaim(): void {

@@ -8,14 +8,22 @@ export const repeatEdits = (text: string, experiment: ast.Experiment, repeat: nu
   [...budgetEdits(experiment, repeat), repeatEdit(text, experiment, repeat)].sort((a, b) => a.start - b.start);
 
 /** Each seed counts as a run, so a budget for exactly one grid must grow to still cover it. */
-function budgetEdits({ statements }: ast.Experiment, repeat: number): readonly OffsetEdit[] {
+function budgetEdits(experiment: ast.Experiment, repeat: number): readonly OffsetEdit[] {
+  const { statements } = experiment;
   const [grid, other] = statements.filter(ast.isVary).filter(({ searched }) => searched);
-  const count = other ? undefined : grid?.values.count;
+  const count = grid && !other ? countOf(grid.values) : undefined;
   const budget = statements.filter(ast.isGoal).find(({ inRuns }) => inRuns)?.budget;
-  if (!ast.isNumberLiteral(count) || !ast.isNumberLiteral(budget) || count.value !== budget.value) return [];
+  const nSeeds = numberOf(settingIn(experiment, 'repeat')?.value) ?? 1;
+  if (!count || !budget || ![count, count * nSeeds].includes(numberOf(budget) ?? 0)) return [];
   const { offset, end } = budget.$cstNode!;
-  return [{ start: offset, end, text: String(repeat * Number(count.value)) }];
+  return [{ start: offset, end, text: String(repeat * count) }];
 }
+
+const numberOf = (node: ast.Expression | undefined): number | undefined =>
+  ast.isNumberLiteral(node) ? Number(node.value) : undefined;
+
+const countOf = ({ start, count }: ast.Range): number | undefined =>
+  ast.isList(start) && start.iterations.length === 0 ? start.items.length : numberOf(count);
 
 function repeatEdit(text: string, experiment: ast.Experiment, repeat: number): OffsetEdit {
   const line = `repeat ${repeat}`;

@@ -35,7 +35,7 @@ import { beforeRun, spreadPoints } from '../../../runtime/base/expr/before-run.t
 import { collectiveAt } from '../../../runtime/base/expr/collective-at.ts';
 import { EvaluationError, evaluate, type Scope } from '../../../runtime/base/expr/evaluate.ts';
 import { countPoints, MAX_POINTS } from '../../../runtime/base/expr/grid.ts';
-import { countFreshSeeds, countRuns, variedAxes } from '../../../runtime/base/expr/searched-axes.ts';
+import { countFreshRuns, countRuns, variedAxes } from '../../../runtime/base/expr/searched-axes.ts';
 import { completeKind } from '../../../runtime/bodies/complete-kind.ts';
 import { bodiesIn } from '../../../runtime/bodies/watch/measures-in.ts';
 import { MAX_CHUNK_MOVES } from '../../../runtime/collectives/schedule/size-limit.ts';
@@ -106,8 +106,7 @@ export function estimateSeconds(
   if (search && 'seconds' in search.budget) return search.budget.seconds * countPoints(variedAxes(experiment));
   const starts = points.flatMap((point) => builtAt(point) ?? []).filter(({ isLong }) => isLong);
   const ofStarts = [...new Map(starts.map(({ key, seconds }) => [key, seconds])).values()].reduce((a, b) => a + b, 0);
-  const nFresh = countPoints(variedAxes(experiment)) * countFreshSeeds(experiment);
-  const ofRuns = (sum / points.length) * (countRuns(experiment) + nFresh);
+  const ofRuns = (sum / points.length) * (countRuns(experiment) + countFreshRuns(experiment));
   // Each seed has its own start.
   const nStarts = operationOf(experiment.run).isRandom ? experiment.repeat : 1;
   return ofRuns + ofStarts * nStarts + choosingSeconds(experiment);

@@ -31,7 +31,10 @@ export function trialsPerSearch({ search, axes }: Pick<Experiment, 'search' | 'a
 /** Seeds that measure the best point again, and each point of a front. A small budget gets as many as it has runs. */
 const FRESH_SEEDS = { best: 10, front: 5, fewest: 4 };
 
-/** With one goal: the best point, and those that are measured in turn while a fresh seed fails. */
+/** With one goal, this many points of a random training get the fresh seeds, because the best trial may be lucky. */
+export const N_FINALISTS = 2;
+
+/** With one goal: the finalists, and a reserve in case both fail with a fresh seed. */
 export const MAX_FRESH_POINTS = 3;
 
 /** Number of runs outside the budget for each point of the answer of a search. Only trainings depend on a seed. */
@@ -39,6 +42,12 @@ export function countFreshSeeds({ search, run, repeat }: Pick<Experiment, 'searc
   if (!search || search.isQuick || !operationOf(run).isRandom) return 0;
   const usual = search.goals.length > 1 ? FRESH_SEEDS.front : FRESH_SEEDS.best;
   return Math.max(repeat, FRESH_SEEDS.fewest, 'runs' in search.budget ? Math.min(usual, search.budget.runs) : usual);
+}
+
+/** The usual number of runs outside the budget, for all searches of a random training. */
+export function countFreshRuns(experiment: Pick<Experiment, 'search' | 'run' | 'repeat' | 'axes'>): number {
+  const nMeasured = experiment.search?.goals.length === 1 ? N_FINALISTS : 1;
+  return countPoints(variedAxes(experiment)) * nMeasured * countFreshSeeds(experiment);
 }
 
 /** Largest number of runs of an experiment. */

@@ -5,10 +5,8 @@ import { operationOf } from '../../api/operations.ts';
 import type { Chart, Experiment } from '../../api/plan.ts';
 import type { ExperimentReport } from '../../api/report.ts';
 import type { RunRecord } from '../../api/run.ts';
-import { answerNote, descriptionNote, warningNote } from '../../base/notes/note.ts';
-import { andList } from '../../base/text/and-list.ts';
+import { answerNote } from '../../base/notes/note.ts';
 import { answersOfSearches, BEST_POINT, isPartial } from '../../charts/drawing/search-answer.ts';
-import { chosenTexts } from '../../charts/drawing/series-looks.ts';
 import { isSummary } from '../../charts/tables/summary-table.ts';
 import { testMetricBeside } from '../comparison/companions.ts';
 import { compareBy } from '../comparison/compare-by.ts';
@@ -19,27 +17,23 @@ import { createStudy, type Study } from '../comparison/study.ts';
 import { planCharts } from '../default-charts/plan-charts.ts';
 import { settingCharts } from '../default-charts/setting-charts.ts';
 import { meanTestValue, testMetricsOf, testValueText } from '../held-out/test-metrics.ts';
-import { namesOfPoints } from '../looks/point-names.ts';
 import { questionOf } from '../question/question.ts';
 import { type FinishedPoint, finishedPoints } from '../results/finished-points.ts';
-import type { Results } from '../results/results.ts';
 import { type Views, viewsOf } from '../search/create-search-report.ts';
-import { valuesOfPoint } from '../search/fresh-seeds.ts';
 import { resultsOfTrial } from '../search/judge-trial.ts';
-import { hasFailedFreshRun, type RankedTrial } from '../search/rank-trials.ts';
 import { reportedTrials } from '../search/representative.ts';
 import { showsAllTrials } from '../search/shows-all-trials.ts';
 import type { TrialRecord } from '../search/trials.ts';
-import { resultsOfView, searchedTexts } from '../search/views.ts';
+import { resultsOfView } from '../search/views.ts';
 import type { Outcome } from '../statistics/outcomes.ts';
 import { bestRuns, tunedCharts, tunedTable } from '../tuned/tuned-charts.ts';
 import { tuningOf } from '../tuned/tuning.ts';
 import { describeChart } from './chart-answer.ts';
+import { finalistNotes } from './finalist-notes.ts';
 import { findingOf } from './finding.ts';
 import { planAnswer } from './plan-answer.ts';
 import type { Drawing, Selection, Verdict } from './selection.ts';
 import { afterTuning, tunedAnswer } from './tuned-answer.ts';
-import { quoted } from './words.ts';
 
 export function selectFromSearch(
   data: ExperimentReport,
@@ -68,8 +62,8 @@ export function selectFromSearch(
 
   function judge(): Verdict {
     const best = (tuning && tunedAnswer(tuning)) ?? ((isOfPlans && bestPlan(ofAll, tried)) || bestOf(data, ofBest));
-    const dropped = droppedSettings(experiment, views.ranked, ofBest.results);
-    return { ...best, sentences: [...best.sentences, ...dropped], searches, isFirst: true };
+    const finalists = finalistNotes(experiment, views.ranked, (tuning?.study ?? ofBest).results);
+    return { ...best, sentences: [...best.sentences, ...finalists], searches, isFirst: true };
   }
 
   function draw(): Drawing {
@@ -123,6 +117,7 @@ function bestOf(report: ExperimentReport, study: Study): Verdict {
     return {
       sentences: [{ ...verdict, code: BEST_POINT, data: { ...verdict.data, isFound: true } }, second],
       comparison: storedComparison(comparison, study),
+      tuned: comparison,
       scoreboard: scoreboardOf(comparison.main, study),
     };
   }
@@ -145,44 +140,4 @@ function testSentence(best: Study, goal: string): Note | undefined {
   if (!metric || value === undefined) return undefined;
   const text = `On the test samples, the ${metric} is ${testValueText(value)}.`;
   return answerNote('training/test-values', text, { [metric]: value, continuesAnswer: true });
-}
-
-const MAX_SEARCHES = 4;
-
-/** Names the settings that failed with fresh seeds. `ranked` has the trials of each point of `best`. */
-function droppedSettings(
-  experiment: Experiment,
-  ranked: readonly (readonly RankedTrial[])[],
-  best: Results,
-): readonly Note[] {
-  if (experiment.search?.goals.length !== 1) return [];
-  const settingOf = ({ axes }: RankedTrial): string =>
-    quoted(chosenTexts({ chosen: searchedTexts(experiment, axes) }).join(', '));
-  function described(trial: RankedTrial): string {
-    const { fresh } = valuesOfPoint(experiment, trial, trial.fresh.length);
-    return `${settingOf(trial)} (${fresh?.outcome ?? `${fresh?.nValid} of ${fresh?.nSeeds} have a result`})`;
-  }
-  const failures = ranked.map((trials) => trials.slice(1).filter((trial) => hasFailedFreshRun(experiment, trial)));
-  function clauses(isDropped: boolean, clauseOf: (point: number) => string): string | undefined {
-    const points = failures.flatMap(([first], point) =>
-      first && Boolean(first.isDropped) === isDropped ? [{ point }] : [],
-    );
-    if (points.length === 0) return undefined;
-    const shown = points.slice(0, MAX_SEARCHES);
-    const names = namesOfPoints(shown, best).map((name) => (ranked.length > 1 ? `for ${quoted(name)}, ` : ''));
-    const rest = points.length > shown.length ? [`likewise in ${points.length - shown.length} more`] : [];
-    return [...shown.map(({ point }, i) => names[i] + clauseOf(point)), ...rest].join('; ');
-  }
-  const failed = (point: number): string => andList(failures[point].map(described));
-  const replaced = clauses(true, (point) => `${settingOf(ranked[point][0])} replaces ${failed(point)}`);
-  const kept = clauses(false, failed);
-  const nDropped = failures.flat().filter(({ isDropped }) => isDropped).length;
-  return [
-    ...(replaced
-      ? [warningNote('search/dropped', `The fresh seeds took part in the choice: ${replaced}.`, { nDropped })]
-      : []),
-    ...(kept
-      ? [descriptionNote('search/unreliable', `The next best settings also fail with fresh seeds: ${kept}.`)]
-      : []),
-  ];
 }

@@ -3,7 +3,7 @@
 import type { ReportComparison } from '../../api/comparison.ts';
 import type { Expr } from '../../api/expr.ts';
 import type { ChartModel, EngineChange, ExperimentReport, HeatmapModel, SearchResult } from '../../api/report.ts';
-import type { Standings } from '../comparison/compare.ts';
+import type { Comparison, Standings } from '../comparison/compare.ts';
 import type { Sentence } from '../comparison/sentences/draft.ts';
 import type { DrawnRuns } from '../default-charts/other-curves.ts';
 import type { Inquiry } from '../question/question.ts';
@@ -30,6 +30,8 @@ export interface Verdict {
   readonly scoreboard?: HeatmapModel;
   /** Absent for test cases, and for a tuned comparison, whose charts already show its criterion. */
   readonly standings?: Standings;
+  /** Present if the candidates are ranked at their best settings. */
+  readonly tuned?: Comparison;
 }
 
 export interface Drawing {

@@ -13,6 +13,7 @@ import { identicalPoints } from './identical-points.ts';
 import { largeLabels } from './large-labels.ts';
 import { mixedLosses } from './mixed-losses.ts';
 import { moments } from './moments.ts';
+import { narrowLead } from './narrow-lead.ts';
 import { noBetterThanConstant } from './no-better-than-constant.ts';
 import { nonFiniteLoss } from './non-finite-loss.ts';
 import { otherJobs } from './other-jobs.ts';
@@ -28,6 +29,7 @@ export const CAUTIONS: Readonly<Record<string, Caution>> = {
   nonFiniteLoss,
   divergence,
   risenLoss,
+  narrowLead,
   mixedLosses,
   failedSpread,
   avoidedCable,

@@ -3,9 +3,8 @@
 import type { Quantity } from '../../api/comparison.ts';
 import type { Expr } from '../../api/expr.ts';
 import type { PointValues, ReportColumn } from '../../api/report.ts';
-import { chosenTexts } from '../../charts/drawing/series-looks.ts';
 import { countCombinations } from '../charts/chart-groups.ts';
-import { createNames, isNumeric, shownAxes } from '../looks/point-names.ts';
+import { createNames, isNumeric, settingsText, shownAxes } from '../looks/point-names.ts';
 import { axisValueAt, type Results } from '../results/results.ts';
 import { createShownPoint } from '../results/shown-point.ts';
 import type { Rivals } from './rivals.ts';
@@ -60,16 +59,17 @@ export function createField(results: Results, rivals: Rivals, quantity: Expr, x?
     ...(groups.size > 1
       ? { layout: layoutOf(results, conditions, x) }
       : {
-          settingsOf: (point) => settingsBeside(quantity, results.chosenAt?.(point)),
+          settingsOf: (point) => settingsBeside(quantity, point, results),
           numericAxes: numericAxes(axes, points, results),
         }),
   };
 }
 
 /** A setting that is itself the compared quantity is not repeated. */
-function settingsBeside(quantity: Expr, chosen: Readonly<Record<string, string>> = {}): string {
-  const others = Object.entries(chosen).filter(([name]) => quantity.op !== 'name' || quantity.name !== name);
-  return chosenTexts({ chosen: Object.fromEntries(others) }).join(', ');
+function settingsBeside(quantity: Expr, point: number, results: Results): string {
+  const chosen = Object.entries(results.chosenAt?.(point) ?? {});
+  const others = chosen.filter(([name]) => quantity.op !== 'name' || quantity.name !== name);
+  return settingsText(Object.fromEntries(others), point, results);
 }
 
 /** The first point with each combination of these axes. */

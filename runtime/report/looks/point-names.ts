@@ -92,3 +92,9 @@ export function createNames(results: Results, axes: readonly string[]): (point: 
     return name;
   };
 }
+
+/** `lr = 0.1, beta = 0.9` for the settings that tuning has chosen at a point. */
+export const settingsText = (chosen: Readonly<Record<string, string>>, point: number, results: Results): string =>
+  Object.entries(chosen)
+    .map(([axis, value]) => `${results.settingNameAt?.(point, axis) ?? axis} = ${value}`)
+    .join(', ');

@@ -23,7 +23,8 @@ export function evidenceOf(report: ExperimentReport, table: AnswerTable): readon
     caveat === 'one-seed' && 'one seed',
     caveat === 'statistic' && 'not tested for significance',
     ranked.some(({ tuned }) => tuned) && `tuned${tunedWith || (nSeeds > 1 ? ' on the same seeds' : '')}`,
-    answer?.sentences?.some(({ code }) => code === 'search/dropped') && 'fresh seeds took part in the choice',
+    answer?.sentences?.some(({ code }) => code === 'search/dropped' || code === 'search/second-finalist') &&
+      'fresh seeds took part in the choice',
     fixedRates && 'learning rates as written',
     cells.some(({ mark }) => mark === 'noisy') && '? too noisy to rank',
     verdict?.statements?.some(({ kind }) => kind === 'fewSeeds') && 'too few seeds to confirm a large difference',

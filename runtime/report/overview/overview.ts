@@ -31,7 +31,7 @@ export function overviewOf(report: ExperimentReport, options: TableOptions = {})
   // The table shows divergences itself, and a remark on the data says what was read, which is no fault.
   const isCalm = ({ code }: Note): boolean =>
     code === DATA_CODE || (code === 'training/diverged' && table !== undefined && !table.part);
-  const urgency = ({ code }: Note): number => Number(code.startsWith('training/'));
+  const urgency = ({ code }: Note): number => Number(code.startsWith('training/') || code === 'search/narrow-lead');
   const cautions = all.filter((note) => !isCalm(note)).sort((a, b) => urgency(b) - urgency(a));
   const warnings = [...failedRuns(report), ...cautions.map(({ text }) => asSentence(text))];
   const remarks = all.filter(isCalm).map(({ text }) => asSentence(text));

@@ -17,7 +17,7 @@ export interface TriedPoint {
   readonly axes: Readonly<Record<string, AxisValue>>;
   /** One per finished run within the budget. */
   readonly records: readonly TrialRecord[];
-  /** The runs with seeds that took no part in the choice. */
+  /** The runs with seeds that the trials have not used. */
   readonly fresh: readonly TrialRecord[];
 }
 

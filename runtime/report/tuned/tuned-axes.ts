@@ -81,7 +81,7 @@ export function namesRead(exprs: readonly Expr[], { columns }: Experiment): Read
   return names;
 }
 
-const listing = ({ axes }: AxisGroup, rows: ReturnType<typeof rowsOf>): AxisGroup => ({
+export const listing = ({ axes }: AxisGroup, rows: ReturnType<typeof rowsOf>): AxisGroup => ({
   axes,
   values: { form: 'list', rows: rows.map((row) => row.map(exprOfValue)) },
 });

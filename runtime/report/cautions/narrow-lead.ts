@@ -1,0 +1,126 @@
+/** Warns that a tuned winner leads by so little that a slightly better setting of its rival could reverse the order. */
+
+import { isOperation } from '../../api/operations.ts';
+import type { AxisGroup, Experiment } from '../../api/plan.ts';
+import { OFFERED_REPEAT } from '../../api/write-request.ts';
+import { printOnAxis, rowsOf } from '../../base/expr/axis-values.ts';
+import { countChoices, trialsPerSearch } from '../../base/expr/searched-axes.ts';
+import { warningNote } from '../../base/notes/note.ts';
+import { quoted } from '../answers/words.ts';
+import type { Standings } from '../comparison/compare.ts';
+import { type Entry, winnerOf } from '../comparison/ranking.ts';
+import { toldStandings } from '../comparison/sentences/describe.ts';
+import type { Study } from '../comparison/study.ts';
+import { differByLogarithms, varies } from '../comparison/verdict.ts';
+import { defineCaution } from './caution.ts';
+
+/** The interval over the seeds measures the chosen settings. It omits the error of the choice, which is about this share. */
+const TUNING_MARGIN = 0.1;
+
+interface TunedLead {
+  readonly winner: Entry;
+  readonly rival: Entry;
+  /** The lead and half the width of its interval, as shares of the rival's value or, for an accuracy, of its errors. */
+  readonly share: number;
+  readonly interval: number;
+}
+
+export const narrowLead = defineCaution({
+  find({ study, isPartial }, { tuned }) {
+    const { planned } = study;
+    if (!tuned || isPartial || !isOperation('train', planned.run)) return undefined;
+    const settings = tunedNumbers(study);
+    // Without a winner by the main criterion, the second sentence can name one.
+    const standings = [tuned.main, ...toldStandings(tuned)].find(({ rankings }) => rankings.some(winnerOf));
+    // A list of choices cannot be made finer, and tuning does not change the total cost of a training.
+    if (!standings || settings.length === 0 || standings.criterion.form === 'total') return undefined;
+    const isContinuous = countChoices(planned.axes) === Number.POSITIVE_INFINITY;
+    // Without randomness, a search of a range leaves no gap between its values.
+    const narrow = closestLeads(standings).filter(
+      (lead) => lead.share - lead.interval <= TUNING_MARGIN && (isRandom(lead) || !isContinuous),
+    );
+    return narrow.length > 0 ? { standings, narrow, settings, isMain: standings === tuned.main } : undefined;
+  },
+  word({ standings, narrow, settings, isMain }, { study: { planned } }) {
+    const [{ winner, rival, share, interval }] = narrow;
+    const { field, criterion } = standings;
+    const [name, rivalName] = [winner, rival].map(({ point }) => field.nameOf(point));
+    const percent = (value: number): string => `${Number((100 * value).toPrecision(2))} %`;
+    const amount = interval > 0 ? `${percent(share)} ± ${percent(interval)}` : `only ${percent(share)}`;
+    const lead = isAccuracy(standings)
+      ? `makes ${amount} fewer errors than ${quoted(rivalName)}`
+      : `leads ${quoted(rivalName)} by ${amount}`;
+    const quantity = isMain ? '' : ` in the ${criterion.quantity.label}`;
+    const place = field.layout ? ` ${conditionText(standings, narrow, planned)}` : '';
+    const needsSeeds = planned.repeat < OFFERED_REPEAT && narrow.some(isRandom);
+    const advice = needsSeeds ? seedsAdvice(planned) : settingsAdvice(planned, settings);
+    const text = `${quoted(name)} ${lead}${quantity}${place}, so a finer tuning can reverse the order. ${advice}.`;
+    const data = { winner: name, rival: rivalName, lead: share, interval, needsSeeds };
+    return warningNote('search/narrow-lead', text, data);
+  },
+  place: () => 'beside',
+});
+
+function tunedNumbers({ planned, lines }: Study): readonly string[] {
+  const tuned = lines.filter(({ role }) => role === 'tuned').flatMap(({ axes }) => axes.map(({ name }) => name));
+  const isNumber = (line: AxisGroup, i: number): boolean => typeof rowsOf(line)[0][i] === 'number';
+  return planned.axes
+    .filter((line) => rowsOf(line).length > 1)
+    .flatMap((line) => line.axes.flatMap(({ name }, i) => (tuned.includes(name) && isNumber(line, i) ? name : [])));
+}
+
+const isAccuracy = ({ criterion: { quantity, better } }: Standings): boolean =>
+  better === 'higher' && /accuracy$/i.test(quantity.label);
+
+const isRandom = ({ winner, rival }: TunedLead): boolean =>
+  [winner, rival].some(({ score }) => varies(score) || score.caveat !== undefined);
+
+/** The least certain lead of the winner under each condition, with the least certain of all first. */
+function closestLeads(standings: Standings): readonly TunedLead[] {
+  const byLowerEnd = (a: TunedLead, b: TunedLead): number => a.share - a.interval - (b.share - b.interval);
+  function leadOver(winner: Entry, rival: Entry): TunedLead[] {
+    const { difference, interval = 0, isByLogarithms } = standings.compare(winner, rival);
+    if (difference === undefined || isByLogarithms || differTenfold(winner, rival)) return [];
+    const size = Math.abs(isAccuracy(standings) ? 1 - rival.score.value : rival.score.value);
+    return size > 0 ? [{ winner, rival, share: Math.abs(difference) / size, interval: interval / size }] : [];
+  }
+  return standings.rankings
+    .flatMap((ranking) => {
+      const winner = standings.field.candidates.length > 0 && winnerOf(ranking);
+      const leads = winner ? ranking.entries.slice(1).flatMap((rival) => leadOver(winner, rival)) : [];
+      return leads.sort(byLowerEnd).slice(0, 1);
+    })
+    .sort(byLowerEnd);
+}
+
+/** One large sample of the rival widens the interval of the differences, but does not make such a lead narrow. */
+const differTenfold = ({ score: { samples: a } }: Entry, { score: { samples: b } }: Entry): boolean =>
+  a !== undefined && a.length === b?.length && differByLogarithms(a, b);
+
+function conditionText(
+  { field }: Standings,
+  [{ winner }, ...others]: readonly TunedLead[],
+  planned: Experiment,
+): string {
+  const values = field.valuesOf(winner.point);
+  const axes = planned.axes
+    .flatMap((line) => line.axes.slice(0, 1))
+    .filter(({ name }) => field.conditions.includes(name));
+  const more = others.length > 0 ? ` (the narrowest of ${others.length + 1} such leads)` : '';
+  return `at ${axes.map((axis) => `${axis.name} = ${printOnAxis(values[axis.name], axis)}`).join(', ')}${more}`;
+}
+
+/** Each seed counts as a run, so the same trials need a larger budget. */
+function seedsAdvice(planned: Experiment): string {
+  const budget = planned.search?.budget;
+  const nRuns = OFFERED_REPEAT * trialsPerSearch(planned);
+  const within = budget && 'runs' in budget && budget.runs < nRuns ? ` and a budget of ${nRuns} runs` : '';
+  return `Tune on ${OFFERED_REPEAT} seeds, with \`repeat ${OFFERED_REPEAT}\`${within}`;
+}
+
+function settingsAdvice(planned: Experiment, settings: readonly string[]): string {
+  const triesAll = !planned.search || trialsPerSearch(planned) === countChoices(planned.axes);
+  return triesAll
+    ? `Try a finer list of ${settings.map(quoted).join(' and ')} around the best values`
+    : 'Raise the budget of the search';
+}
