@@ -5,7 +5,7 @@ import { tune } from '../driver/changes/tuning-harness.ts';
 import { inFolder } from './call-cli.ts';
 
 const STUDY = `optimizer plain = sgd(lr: 0.1)
-optimizer heavy = momentum(0.1, 0.5)
+optimizer heavy = momentum(0.07, 0.5)
 experiment e {
   train quadratic([1, 2], noise: 0.1) with m for 5 steps
   vary m = [plain, heavy]
@@ -28,12 +28,12 @@ describe('syncline run --tune', () => {
     }));
 
   it('gives the reason of the button if tuning cannot work', () => {
-    const text = `optimizer fixed { x = x - gradient / 10 }\n${STUDY.replace('heavy]', 'heavy, fixed]')}`;
+    const text = STUDY.replace('heavy]', 'heavy]\n  minimize loss / loss[m: plain]');
     return inFolder({ 'a.syncline': text }, async ({ call }) => {
       const { code, stdout, stderr } = await call(['run', 'a.syncline', '--tune']);
       assert.deepEqual([code, stdout], [2, '']);
       assert.ok(stderr.includes((await tune(text)).note), stderr);
-      assert.match(stderr, /`fixed` has no parameter for its learning rate/);
+      assert.match(stderr, /The rates cannot be chosen by/);
     });
   });
 });

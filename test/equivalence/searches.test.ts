@@ -62,7 +62,9 @@ describe('a search', () => {
     const [{ searches = [] }, { expectations }] = await reportsOfText(
       experiment('search', 'minimize median(loss)') + experiment('vary', 'expect min(median(loss), over: lr) < 1'),
     );
-    assert.equal(searches[0].best[0].fresh?.inSearch[0], expectations[0].measured);
+    // The fresh seeds decide which of the two finalists comes first.
+    const finalists = searches[0].best.flatMap(({ fresh }) => fresh?.inSearch ?? []);
+    assert.equal(Math.min(...finalists), expectations[0].measured);
   });
 
   it('has no best point if no trial reaches the target', async () => {

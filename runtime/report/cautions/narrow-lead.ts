@@ -11,7 +11,7 @@ import type { Standings } from '../comparison/compare.ts';
 import { type Entry, winnerOf } from '../comparison/ranking.ts';
 import { toldStandings } from '../comparison/sentences/describe.ts';
 import type { Study } from '../comparison/study.ts';
-import { differByLogarithms, varies } from '../comparison/verdict.ts';
+import { varies } from '../comparison/verdict.ts';
 import { defineCaution } from './caution.ts';
 
 /** The interval over the seeds measures the chosen settings. It omits the error of the choice, which is about this share. */
@@ -80,7 +80,8 @@ function closestLeads(standings: Standings): readonly TunedLead[] {
   const byLowerEnd = (a: TunedLead, b: TunedLead): number => a.share - a.interval - (b.share - b.interval);
   function leadOver(winner: Entry, rival: Entry): TunedLead[] {
     const { difference, interval = 0, isByLogarithms } = standings.compare(winner, rival);
-    if (difference === undefined || isByLogarithms || differTenfold(winner, rival)) return [];
+    // The test of logarithms only decides between means that differ tenfold.
+    if (difference === undefined || isByLogarithms) return [];
     const size = Math.abs(isAccuracy(standings) ? 1 - rival.score.value : rival.score.value);
     return size > 0 ? [{ winner, rival, share: Math.abs(difference) / size, interval: interval / size }] : [];
   }
@@ -92,10 +93,6 @@ function closestLeads(standings: Standings): readonly TunedLead[] {
     })
     .sort(byLowerEnd);
 }
-
-/** One large sample of the rival widens the interval of the differences, but does not make such a lead narrow. */
-const differTenfold = ({ score: { samples: a } }: Entry, { score: { samples: b } }: Entry): boolean =>
-  a !== undefined && a.length === b?.length && differByLogarithms(a, b);
 
 function conditionText(
   { field }: Standings,

@@ -66,11 +66,14 @@ export function viewsOf(experiment: Experiment, records: readonly RunRecord[]): 
     });
     return withDrawn(viewOfBest(experiment, best), isFresh ? experiment.repeat : 0);
   }
+  // A finalist that is still being measured can take the first place.
+  const isDecided = (trial: Representative | undefined, all: readonly RankedTrial[]): boolean =>
+    hasFreshSeeds(trial, nSeeds) && all.every(({ fresh }) => fresh.length === 0 || fresh.length === nSeeds);
   return {
     all: withDrawn(viewOfAll(experiment, tried)),
     best: viewOf(representatives, (trial) => trial.isStandIn ?? isValid(trial)),
     settled: viewOf(
-      representatives.map((trial) => (isSettled || hasFreshSeeds(trial, nSeeds) ? trial : undefined)),
+      representatives.map((trial, i) => (isSettled || isDecided(trial, ranked[i]) ? trial : undefined)),
       isValid,
     ),
     ranked,

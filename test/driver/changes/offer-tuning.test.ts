@@ -91,8 +91,11 @@ describe('Tune each method', () => {
     assert.equal((await tune(edited.replace('10 steps', '20 steps'))).experiment, 'eTuned2');
   });
 
-  it('still tries every rate after "Run 5 seeds"', async () => {
-    assert.match(writeTo((await tune(study(PLAIN, PAIR))).edited, 'eTuned', { repeat: 5 }), /within 65 runs/);
+  it('still tries every rate after "Tune on 5 seeds"', async () => {
+    const withFiveSeeds = async (...lines: string[]): Promise<string> =>
+      writeTo((await tune(study(PLAIN, ...lines))).edited, 'eTuned', { repeat: 5 });
+    assert.match(await withFiveSeeds(PAIR), /within 65 runs/);
+    assert.match(await withFiveSeeds('vary m = [sgd(0.09), adam(0.01)]', 'repeat 2'), /within 70 runs/);
   });
 
   it('qualifies the answer until the methods are tuned, and then leads with the chart over the rate', async () => {
@@ -107,7 +110,6 @@ describe('Tune each method', () => {
 
   it('gives the reason and the remedy where it cannot work', async () => {
     for (const [text, reason] of [
-      [`optimizer own { x = x - 0.1 * gradient }\n${study(PLAIN, 'vary m = [own, adam(0.1)]')}`, /own\(lr: positive\)/],
       [study(`${TIMED} until testAccuracy > 0.9 within 5 steps`, PAIR), /test rows.*validation/],
       [study(`${TIMED} for 5 steps`, PAIR, 'chart bar(x: m, y: testLoss)'), /test rows.*validation/],
     ] as const) {

@@ -15,7 +15,8 @@ describe('an interrupted search', () => {
         'minimize loss',
         `repeat ${nSeeds}`,
       );
-      const lastFresh = records.findLastIndex((record) => 'isFresh' in record);
+      // The second method has 9 of the 10 fresh runs of its first finalist, and no run of the second one.
+      const lastFresh = records.findLastIndex((record) => 'isFresh' in record) - 10;
       const report = createReport(experiment, records.slice(0, lastFresh));
       const table = report.charts.find(isSummary)!;
       assert.match(summaryTable(table, table.summary).note, new RegExp(`over ${nSeeds} to 10 seeds`));

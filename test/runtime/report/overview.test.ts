@@ -125,7 +125,9 @@ describe('companions', () => {
     assert.deepEqual(quantities, ['validationLoss', 'testLoss', 'testAccuracy']);
     for (const { cells } of rows) {
       const fresh = records.flatMap((run) =>
-        run.type === 'summary' && run.isFresh && run.axes.method === cells[0].point?.method
+        run.type === 'summary' &&
+        run.isFresh &&
+        ['method', 'lr'].every((axis) => run.axes[axis] === cells[0].point?.[axis])
           ? run.metrics.testLoss!
           : [],
       );

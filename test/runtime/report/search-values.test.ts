@@ -52,7 +52,9 @@ describe('a search', () => {
       const fresh = records.filter((record) => record.type === 'summary').filter(({ isFresh }) => isFresh);
       const [best] = createReport(experiment, records).searches![0].best;
       assert.equal(best.axes.lr, direction === 'minimize' ? 0.8 : 0.2);
-      assertClose(best.values, [median(fresh.map(({ metrics }) => Number(metrics.loss)))]);
+      assertClose(best.values, [
+        median(fresh.filter(({ axes }) => axes.lr === best.axes.lr).map(({ metrics }) => Number(metrics.loss))),
+      ]);
     });
   }
 });

@@ -205,7 +205,7 @@ describe('a search', () => {
           withStore((runPoint) => [...searchInThread(experiment, builtinCatalog, { runPoint })]),
           records,
         );
-        assert.equal(nComputed, 40 + 10);
+        assert.equal(nComputed, 40 + 2 * 10);
       }
       const { rate, keep, steps } = stopped[0];
       const whole = await anyExperimentOf(

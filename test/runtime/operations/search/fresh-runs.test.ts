@@ -1,6 +1,8 @@
-/** A search whose best setting fails with fresh seeds, and the curves that a tuning stores. */
+/** Which settings of a search get the fresh seeds, and the curves that a tuning stores. */
 import assert from 'node:assert/strict';
+import { movedBestPoints } from '../../../../driver/runs/moved-best-points.ts';
 import type { RunRecord, SummaryRecord } from '../../../../runtime/api/run.ts';
+import { compareRecords } from '../../../../runtime/host/runs/compare-records.ts';
 import type { RunRecordOfPoint } from '../../../../runtime/operations/experiment-run.ts';
 import { createExperimentSearch, type StartedRun } from '../../../../runtime/operations/search/experiment-search.ts';
 import { recordOf } from '../../../../runtime/operations/search/search-in-thread.ts';
@@ -30,7 +32,7 @@ const measuredOf = (records: readonly RunRecord[]): readonly unknown[] => [
 
 describe('a search whose best setting fails with fresh seeds', () => {
   for (const [limit, measured, best, sentence] of [
-    [6, [5], 5, undefined],
+    [6, [5, 4], 5, undefined],
     [5, [5, 4], 4, /took part in the choice: `k = 4` replaces `k = 5` \(\d of 10 diverged\)\./],
     [4, [5, 4, 3], 3, /`k = 3` replaces `k = 5` .* and `k = 4`/],
     [3, [5, 4, 3], 5, /next best settings also fail with fresh seeds: `k = 4` .* and `k = 3`/],
@@ -62,6 +64,40 @@ describe('a search whose best setting fails with fresh seeds', () => {
       if (last) finished[last.order] = last.finish(recordOf(experiment, last, builtinCatalog, {}));
     }
     assert.deepEqual(finished.filter(Boolean), summariesOf(records));
+  });
+});
+
+describe('the two finalists of a random search', () => {
+  // The expected loss is lr / (2 (2 - lr)): 0.005 at 0.02, and 0.5 at 1. With this seed, 1 is best in the search.
+  const lucky = (noise: number) =>
+    runOf(
+      `train quadratic([1], noise: ${noise}) with sgd(k) for 200 steps`,
+      'search k = [0.02, 0.1, 0.3, 0.6, 1]',
+      'minimize loss',
+      'expect loss < 0.02',
+      'seed 180',
+    );
+
+  it('are decided by their fresh means, and the answer says if the second has won', async () => {
+    const { experiment, records } = await lucky(1);
+    assert.deepEqual(measuredOf(records), [1, 0.02]);
+    const { searches, answer, expectations, rows } = createReport(experiment, records);
+    assert.deepEqual([searches?.[0].best[0].axes, expectations[0].passed, rows.length], [{ k: 0.02 }, true, 5]);
+    assert.match(String(answer?.text), /second best setting .* `k = 0.02` has 0.00\d+, against 0.\d+ at `k = 1`/);
+    assert.equal(createReport(experiment, records.slice(0, -2)).expectations[0].passed, null);
+  });
+
+  it('do not change a stored result with one finalist, whose repetition says what has changed', async () => {
+    const { experiment, records } = await lucky(1);
+    const stored = records.filter((one) => !(one.type === 'summary' && one.isFresh && one.axes.k !== 1));
+    assert.deepEqual(createReport(experiment, stored).searches?.[0].best[0].axes, { k: 1 });
+    assert.ok(compareRecords(stored, records)?.isSame);
+    assert.match(String(movedBestPoints(experiment, stored, records)), /now `k = 0.02` instead of `k = 1`, because/);
+    assert.equal(movedBestPoints(experiment, records, records), undefined);
+  });
+
+  it('do not exist without randomness', async () => {
+    assert.ok(measuredOf((await lucky(0)).records).length <= 1);
   });
 });
 

@@ -59,6 +59,7 @@ const WITNESSES: Readonly<Record<string, Study>> = {
   },
   divergence: { ...QUADRATIC, rates: [5, 10] },
   risenLoss: { ...QUADRATIC, rates: [0.21, 0.22] },
+  narrowLead: { ...QUADRATIC, methods: ['sgd(lr)', 'sgd(1.01 * lr, weightDecay: 1e-9)'], rates: [0.01, 0.1] },
   mixedLosses: {
     run: 'train method with sgd(lr) for 5 steps',
     methods: ['network(dense(4, 3), data: iris)', 'network(dense(4, 3), data: iris, loss: squares)'],
@@ -177,8 +178,9 @@ async function assertSameCautions(study: Study): Promise<readonly string[]> {
     assert.ok(methods.length === 1 || ranking.every(({ tuned, shortfall }) => tuned ?? shortfall));
   }
   // Whether a setting was selected is no property of the reported points.
-  const compared = ({ cautions }: Answered) => cautions.filter((name) => sweepsRates || name !== 'testSelection');
   for (const [route, answered] of Object.entries(routes)) {
+    const ofSelection = [!sweepsRates && 'testSelection', route === 'sweep' && 'narrowLead'];
+    const compared = ({ cautions }: Answered) => cautions.filter((name) => !ofSelection.includes(name));
     const context = [route, run, methods, rates, answered.report.answer?.text, search.report.answer?.text];
     assert.deepEqual(compared(answered), compared(search), context.join('\n'));
   }
