@@ -29,22 +29,23 @@ const GENERIC_AXIS = /^lr\d*$/;
 /** For each combination of the axes that are no settings. Empty if an optimizer has no value. */
 export function tunedParameters(experiment: Experiment, { settings, rate }: TunedAxes): readonly TunedParameters[] {
   const optimizersAt = (row: number): readonly KindValue[] => {
-    const atRow = (line: AxisGroup): AxisGroup => listing(line, [rowsOf(line).at(row)!]);
+    const atRow = (line: AxisGroup): AxisGroup => listing(line, [rowsOf(line).at(row) ?? rowsOf(line)[0]]);
     const axes = experiment.axes.map((line) => (settings.includes(line) ? atRow(line) : line));
     const { grid, scopeAt } = beforeRun({ axes, columns: experiment.columns });
     const { optimizer } = experiment.run as Train;
     return Array.from({ length: grid.nPoints }, (_, point) => evaluate(optimizer, scopeAt(point)) as KindValue);
   };
   try {
-    const [firsts, lasts] = [0, -1].map(optimizersAt);
+    const [firsts, ...later] = [0, ...changingRows(settings)].map(optimizersAt);
     return firsts.map((first, point): TunedParameters => {
+      const others = later.map((optimizers) => optimizers[point]);
       const name = ratePathOf(first).at(-1);
       const isAxis = GENERIC_AXIS.test(rate.axes[0].name) && rateOf(first) === rowsOf(rate)[0][0];
-      const isRenamed = isAxis && name !== 'lr' && rateOf(first) !== rateOf(lasts[point]);
+      const isRenamed = isAxis && name !== 'lr' && others.some((other) => rateOf(other) !== rateOf(first));
       return {
-        isTuned: !sameContent(first, lasts[point]),
+        isTuned: others.some((other) => !sameContent(first, other)),
         ...(isRenamed && { ownName: name }),
-        kept: keptRates(first, lasts[point]),
+        kept: keptRates(first, others),
       };
     });
   } catch (error) {
@@ -53,10 +54,21 @@ export function tunedParameters(experiment: Experiment, { settings, rate }: Tune
   }
 }
 
+/** The last row, and for each axis the first row with another value, because coupled axes can repeat their values. */
+function changingRows(settings: readonly AxisGroup[]): ReadonlySet<number> {
+  const firstChanges = settings.flatMap((line) => {
+    const rows = rowsOf(line);
+    return line.axes.map((_, i) => rows.findIndex((row) => row[i] !== rows[0][i]));
+  });
+  return new Set([-1, ...firstChanges]);
+}
+
 /** A search can also choose among optimizers, which need not have the same parameters. */
-function keptRates(first: KindValue, last: KindValue): readonly KeptRate[] {
+function keptRates(first: KindValue, others: readonly KindValue[]): readonly KeptRate[] {
   const ratesOf = (optimizer: KindValue): readonly KeptRate[] =>
     ratesIn(optimizer).map((path) => ({ name: path.join('.'), value: Number(rateOf(optimizer, path)) }));
-  const later = ratesOf(last);
-  return ratesOf(first).filter((rate) => later.some((other) => other.name === rate.name && other.value === rate.value));
+  const later = others.map(ratesOf);
+  return ratesOf(first).filter(({ name, value }) =>
+    later.every((rates) => rates.some((other) => other.name === name && other.value === value)),
+  );
 }

@@ -87,6 +87,13 @@ describe('the tuned parameter', () => {
     assert.ok(overviewOf(report).details.includes('Not tuned: `own`.'));
   });
 
+  it('is recognized if coupled settings begin and end with the same rate', async () => {
+    const settings = 'vary (lr, beta) = [(0.1, 0.5), (0.3, 0.5), (0.1, 0.9)]';
+    const report = await lastReport(study('quadratic with m for 5 steps', 'sgd(lr), momentum(lr, beta)', settings));
+    assert.match(String(report.answer?.text), /^After tuning/);
+    assert.equal(noteOf(report, 'search/not-tuned'), undefined);
+  });
+
   itLong('leaves second rates, which the result names', async () => {
     const body = `state start = x
       x = x - client * gradient
