@@ -341,7 +341,9 @@ class Statistics(unittest.TestCase):
             self.assert_close([point.get(key, point["y"]) for _, point in drawn], expected)
 
     def check_search(self, runs: pd.DataFrame, records: list, report: dict) -> None:
-        fresh = pd.DataFrame({**run["axes"], **run["metrics"]} for run in records if run.get("isFresh"))
+        finalists = pd.DataFrame({**run["axes"], **run["metrics"]} for run in records if run.get("isFresh"))
+        means = (finalists.gradientNorm**2).groupby([finalists.method, finalists.lr]).transform("mean")
+        fresh = finalists[means == means.groupby(finalists.method).transform("min")]
         table = next(chart for chart in report["charts"] if "summary" in chart)
         cells = over_seeds(fresh.assign(score=1 - fresh.gradientNorm**2), ["method"], "score").loc[table["y"]["values"]]
         # A default table marks only a winner of the paired test.
@@ -351,6 +353,8 @@ class Statistics(unittest.TestCase):
         self.check_table(table, cells, "max", [0] * len(cells), has_winner)
         for search in report["searches"]:
             method, best = search["at"]["method"], search["best"][0]
-            self.assertEqual(best["axes"]["lr"], runs.lr[runs[runs.method == method].gradientNorm.idxmin()])
+            two_best = runs[runs.method == method].nsmallest(2, "gradientNorm")
+            self.assertEqual(set(finalists.lr[finalists.method == method]), set(two_best.lr))
+            self.assertEqual({best["axes"]["lr"]}, set(fresh.lr[fresh.method == method]))
             self.assert_close(best["values"], [cells["mean"][method]])
             self.assert_close(best["fresh"]["intervals"], [2.2621572 * cells["std"][method] / np.sqrt(10)])
