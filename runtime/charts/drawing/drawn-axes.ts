@@ -36,6 +36,9 @@ export interface DrawnAxes {
 /** With more bands, each is too faint to be worth the room that the lines would lose. */
 const MAX_FITTED_BANDS = 6;
 
+/** A band that reaches almost 0 would take most of a logarithmic axis. In default charts, it counts up to this factor. */
+const BELOW_MARKS = 10;
+
 const known = new WeakMap<SeriesChartModel, DrawnAxes>();
 
 export function drawnAxes(model: SeriesChartModel): DrawnAxes {
@@ -61,9 +64,9 @@ function workedOut(model: SeriesChartModel): DrawnAxes {
   const isStartCut = positions.some((position) => position > 0 && position <= (x.range?.[0] ?? 0));
   const along = placement(isStartCut ? { scale: x.scale } : x, positions);
   const heights = all.filter((point) => isDrawn(point, model)).map((point) => point.y);
-  const up = placement(y, heights, bandEnds(model), FORMS[kind].isGrouped);
+  const up = placement(y, heights, bandEnds(model, heights), FORMS[kind].isGrouped);
   const xFormat = { ...axisFormat(x, along.values), marks: hasScale ? marksOf(model) : undefined };
-  const yFormat = axisFormat(y, heights.map(up.place));
+  const yFormat = axisFormat(y, y.scale === 'log' ? up.values : heights.map(up.place));
   const texts = distinctLabels(groups?.map((group) => shownValue(group, x)) ?? [], shownUnit(x));
   const labels = new Map(shortValues(texts).map((label, i) => [groups?.[i], label]));
   return {
@@ -128,16 +131,18 @@ function placement(
 }
 
 /** The ends of the error bands, as far as they extend the y axis. */
-function bandEnds(model: SeriesChartModel): readonly number[] {
+function bandEnds(model: SeriesChartModel, heights: readonly number[]): readonly number[] {
   const banded = model.series.filter(({ points }) => points.some(({ low }) => low !== undefined));
   if (FORMS[model.kind].isConnected && banded.length > MAX_FITTED_BANDS) return [];
+  const [lowest] = extent(heights.filter((height) => height > 0));
   return banded
     .flatMap(({ points, bandLimits: { min, max } = {} }) =>
       points
         .filter((point) => isDrawn(point, model))
         .flatMap(({ y, low = y, high = y }) => [Math.max(low, min ?? low), Math.min(high, max ?? high)]),
     )
-    .filter((end) => model.y.scale === 'linear' || end > 0);
+    .filter((end) => model.y.scale === 'linear' || end > 0)
+    .map((end) => (model.y.scale === 'log' && model.isDefault ? Math.max(end, lowest / BELOW_MARKS) : end));
 }
 
 /** Numbers ascend; labels keep the order of the grid. */

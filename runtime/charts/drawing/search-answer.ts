@@ -8,7 +8,7 @@ import type { Screening } from '../../api/run.ts';
 import { shownValue } from '../../base/expr/shown-value.ts';
 import { composeAnswer, sentencesOf } from '../../base/notes/answer.ts';
 import { andList } from '../../base/text/and-list.ts';
-import { formatQuantity, shownUnit } from '../../base/units/format.ts';
+import { formatQuantity, formatQuantityWithInterval, shownUnit } from '../../base/units/format.ts';
 
 export interface SearchAnswer {
   /** `wallClock = 37.9 s at rate = 10, keep = 0.85`, or why there is no best point. Names are in backticks. */
@@ -141,12 +141,12 @@ function figuresOf(
     );
     return bounds.join(', ') || 'no result';
   }
-  const spread = (unit: string, interval = 0): string =>
-    interval > 0 ? ` ± ${formatQuantity(interval, unit, 2)}` : '';
+  const textOf = (value: number, unit: string, interval = 0): string =>
+    interval > 0 ? formatQuantityWithInterval(value, interval, unit) : formatQuantity(value, unit);
   return goals
     .map(
       ({ label, unit }, i) =>
-        `\`${label}\` ${hasBound(i) ? '≤' : '='} ${formatQuantity(values[i], unit)}${spread(unit, fresh?.intervals?.[i])}`,
+        `\`${label}\` ${hasBound(i) ? '≤' : '='} ${textOf(values[i], unit, fresh?.intervals?.[i])}`,
     )
     .join(', ');
 }

@@ -15,6 +15,7 @@ import { lossFunctions } from './loss-functions.ts';
 import { meanModel } from './mean-model.ts';
 import { mixedLosses } from './mixed-losses.ts';
 import { moments } from './moments.ts';
+import { narrowLead } from './narrow-lead.ts';
 import { noBetterThanConstant } from './no-better-than-constant.ts';
 import { nonFiniteLoss } from './non-finite-loss.ts';
 import { otherJobs } from './other-jobs.ts';
@@ -30,6 +31,7 @@ export const CAUTIONS: Readonly<Record<string, Caution>> = {
   nonFiniteLoss,
   divergence,
   risenLoss,
+  narrowLead,
   mixedLosses,
   lossFunctions,
   meanModel,
