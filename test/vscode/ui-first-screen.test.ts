@@ -42,6 +42,37 @@ describe('the first screen', () => {
     assert.ok(bottom <= SIZE.height, `the reason ends at ${bottom}`);
   });
 
+  it('cuts no number of a wide table, and says which columns it has left out', async () => {
+    const cut = () => part('.answer-table').evaluate((table) => table.scrollWidth - table.clientWidth);
+    await host.run(`experiment e {
+      allreduce size on torus(4, 4, bandwidth: 16 GB/s, latency: 1 us) using alg
+      vary alg = [ring, multitree, recursiveDoubling]
+      vary size = 4 KiB .. 256 MiB by *4
+    }`);
+    assert.ok((await cut()) <= 1);
+    assert.match(await part('.more').innerText(), /^[34] of 9 columns$/);
+    await host.run(`experiment f {
+      train softmaxRegression(prepared(iris, validation: 20%)) with m for 20 steps
+      vary (name, m) = [("a method with a long name", sgd(0.1)), ("another", adam(0.1))]
+      minimize validationLoss
+      repeat 2
+    }`);
+    assert.ok((await cut()) <= 1);
+  });
+
+  it('shows a grid as a heatmap, and as a table only on request', async () => {
+    await host.run(`experiment e {
+      train quadratic([1, 10]) with momentum(lr, mu) for 20 steps
+      vary lr = [0.01, 0.03, 0.1]
+      vary mu = [0, 0.5]
+      chart heatmap(x: lr, y: mu, value: loss)
+    }`);
+    assert.ok(await part('.answer-table').isHidden());
+    assert.match(await part('.status').innerText(), /best at the end of the range/i);
+    await part('.more').click();
+    assert.equal(await part('.answer-table td').count(), 6);
+  });
+
   it('keeps the plot in its place from the first result to the last', async () => {
     const view = await host.viewOf(`experiment e {
       train softmaxRegression(iris, batch: b) with m for 40 steps

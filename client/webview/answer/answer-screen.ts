@@ -26,9 +26,25 @@ export interface Arrangement {
   readonly below: readonly string[];
 }
 
-/** `onResize` is called to draw the view again, after the user has expanded or cut the table. */
+/** A table that is still too wide scrolls. */
+const FEWEST_COLUMNS = 3;
+
+/** `onResize` is called to draw the view again, after the table has got other rows or columns. */
 export function createAnswerScreen(onOpenPoint: (point: PointValues) => void, onResize: () => void): AnswerScreen {
-  const table = createAnswerTable(onOpenPoint);
+  let maxColumns: number | undefined;
+  const table = createAnswerTable({
+    onOpenPoint,
+    onTooWide(nColumns) {
+      if (isWhole || nColumns <= FEWEST_COLUMNS || nColumns - 1 === maxColumns) return;
+      maxColumns = nColumns - 1;
+      // The view is being drawn.
+      queueMicrotask(onResize);
+    },
+    onResize() {
+      maxColumns = undefined;
+      onResize();
+    },
+  });
   const more = element('button', { type: 'button', class: 'link more', hidden: true });
   let isWhole = false;
   let experiment: string | undefined;
@@ -45,7 +61,8 @@ export function createAnswerScreen(onOpenPoint: (point: PointValues) => void, on
       const isSame = experiment === view.experiment;
       experiment = view.experiment;
       isWhole &&= isSame;
-      const full = report ? overviewOf(report, { isRunning: state === 'running', isWhole }) : undefined;
+      if (!isSame || !report) maxColumns = undefined;
+      const full = report ? overviewOf(report, { isRunning: state === 'running', isWhole, maxColumns }) : undefined;
       const isFolded =
         !isWhole && report && drawsTable(report.charts[leadingChart(report.charts, report)], full?.table);
       const overview = isFolded && full?.table ? withoutCells(full, full.table, report) : full;

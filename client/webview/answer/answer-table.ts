@@ -24,7 +24,15 @@ interface KeyButton {
 
 const MARK_TITLES = { best: 'Best', noisy: 'Too noisy to rank' } as const;
 
-export function createAnswerTable(onOpenPoint: (point: PointValues) => void): AnswerTableView {
+export interface AnswerTableOptions {
+  onOpenPoint(point: PointValues): void;
+  /** Called if the criterion alone does not fit, with the number of its columns. */
+  onTooWide(nColumns: number): void;
+  /** Called after the width of the panel has changed. */
+  onResize(): void;
+}
+
+export function createAnswerTable({ onOpenPoint, onTooWide, onResize }: AnswerTableOptions): AnswerTableView {
   // A wide table scrolls, so the keyboard must reach it.
   const root = element('div', { class: 'answer-table', tabindex: 0, role: 'region', 'aria-label': 'Comparison' });
   root.hidden = true;
@@ -103,18 +111,18 @@ export function createAnswerTable(onOpenPoint: (point: PointValues) => void): An
     let nQuantities = current.quantities.length;
     draw(current, nQuantities);
     while (nQuantities > 1 && overflows()) draw(current, --nQuantities);
-    root.classList.toggle('is-wide', overflows());
+    if (root.classList.toggle('is-wide', overflows())) onTooWide(current.columns.length);
     // The keys are visible after the chart has been drawn.
     if (focused >= 0) queueMicrotask(() => root.querySelectorAll('button')[focused]?.focus({ preventScroll: true }));
   }
 
-  let width = 0;
-  new ResizeObserver(() => {
-    if (width === root.clientWidth) return;
-    width = root.clientWidth;
-    // A change of the height inside of the observer would be reported as a loop.
-    requestAnimationFrame(() => fit());
-  }).observe(root);
+  let width = window.innerWidth;
+  window.addEventListener('resize', () => {
+    if (width === window.innerWidth) return;
+    width = window.innerWidth;
+    drawn = '';
+    onResize();
+  });
 
   return {
     element: root,

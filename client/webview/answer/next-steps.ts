@@ -54,7 +54,6 @@ export function createNextSteps({ post, tune, onExplain, onLeave }: NextStepsOpt
     show(view, sentences, moreWarnings) {
       const { report, state } = view;
       const change = changeOf(view);
-      details.show(sentences);
       warnings.show(moreWarnings);
       // During a run, the winner can still change.
       const final = state === 'running' ? null : report;
@@ -65,6 +64,8 @@ export function createNextSteps({ post, tune, onExplain, onLeave }: NextStepsOpt
       repeat.hidden = !offersRepeat(view);
       const isTuned = report !== null && hasChosenSettings(report);
       repeat.textContent = `${isTuned ? 'Tune on' : 'Run'} ${OFFERED_REPEAT} seeds`;
+      // The advice of a caution can be this button.
+      details.show(sentences.filter((text) => repeat.hidden || !text.startsWith(`${repeat.textContent},`)));
       const why = isTuned ? 'Too few seeds have chosen these settings' : 'These results rest on one random seed';
       repeat.title = `${why}. Write "repeat ${OFFERED_REPEAT}" into the file, and run it`;
       const nFailed = final?.expectations.filter(({ passed }) => passed === false).length ?? 0;

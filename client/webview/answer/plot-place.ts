@@ -3,9 +3,11 @@
 /** The parts between the header and the plot. The form for other axes does not count, because the user opens it. */
 const ABOVE_PLOT = '.is-leading > .chart-head, .is-leading .above-plot';
 
-const FIRST_BELOW = '.below-plot > .reason:not([hidden]), .below-plot > .details:not([hidden]) > *';
+const BELOW_PLOT = '.below-plot > .reason:not([hidden]), .below-plot > .details:not([hidden]) > *';
 /** px for two lines. They are kept during a run, so that the usual reason does not resize the plot. */
 const LEAST_BELOW = 36;
+/** px that further sentences may take from the plot. */
+const MOST_BELOW = 100;
 
 export interface PlotPlace {
   /** To be called before and after a view is drawn. */
@@ -29,7 +31,7 @@ export function createPlotPlace(header: HTMLElement): PlotPlace {
     document.body.classList.toggle('is-held', held !== undefined);
     const above = heights().reduce((sum, height) => sum + height, 0);
     document.body.style.setProperty('--above-plot', `${above}px`);
-    const below = isRunning ? 0 : (document.querySelector(FIRST_BELOW)?.getBoundingClientRect().height ?? 0);
+    const below = isRunning ? 0 : heightOfSentences();
     document.body.style.setProperty('--below-plot', `${Math.max(LEAST_BELOW, below)}px`);
   }
 
@@ -42,4 +44,11 @@ export function createPlotPlace(header: HTMLElement): PlotPlace {
     update(isRunning);
   });
   return { update };
+}
+
+/** px of the first sentence below the plot, and of the next ones that have room, so that the edge cuts none of them. */
+function heightOfSentences(): number {
+  const boxes = [...document.querySelectorAll(BELOW_PLOT)].map((sentence) => sentence.getBoundingClientRect());
+  const heights = boxes.map(({ bottom }) => bottom - boxes[0].top);
+  return heights.findLast((height, i) => i === 0 || height <= MOST_BELOW) ?? 0;
 }

@@ -52,6 +52,8 @@ export interface TableOptions {
   readonly isRunning?: boolean;
   /** Whether a large table has all its rows and columns. */
   readonly isWhole?: boolean;
+  /** For a narrow panel: fewer columns of conditions than usual. */
+  readonly maxColumns?: number;
 }
 
 const MAX_ROWS = 8;
@@ -82,7 +84,7 @@ type Scoreboard = HeatmapModel & { readonly summary: TableSummary };
 /** `undefined` if the report has no scoreboard, or one that no short table can summarize. */
 export function answerTable(
   report: Pick<ExperimentReport, 'scoreboard' | 'comparison' | 'charts'>,
-  { isRunning = false, isWhole = false }: TableOptions = {},
+  { isRunning = false, isWhole = false, maxColumns = MAX_COLUMNS }: TableOptions = {},
 ): AnswerTable | undefined {
   const { scoreboard: board, comparison, charts } = report;
   if (!board || !isSummary(board) || !board.sources || !comparison) return undefined;
@@ -104,7 +106,9 @@ export function answerTable(
       ? ordered.filter(({ entries }, i) => i < FEW_ROWS || markOf(entries[0]) === 'noisy').slice(0, MAX_ROWS)
       : ordered;
   const leadersAt = columnLabels.map((_, c) => rows.map(({ entries }) => markOf(entries[c]) === 'best').join());
-  const columns = isWhole ? [...columnLabels.keys()] : chosenColumns(leadersAt);
+  const columns = isWhole
+    ? [...columnLabels.keys()]
+    : chosenColumns(leadersAt, hasConditions ? maxColumns : MAX_COLUMNS);
   const entries = columns.map((c) => rows.map((row) => row.entries[c]));
 
   const hasShortNames = rows.every(({ label }) => label.length <= SHORT_NAME);
@@ -181,17 +185,17 @@ function byMean(a: Entry, b: Entry, { summary }: Scoreboard): number {
 }
 
 /** Both ends, then both sides of each change of the leaders, then the middles of the widest gaps. */
-function chosenColumns(leadersAt: readonly string[]): readonly number[] {
+function chosenColumns(leadersAt: readonly string[], most: number): readonly number[] {
   const all = [...leadersAt.keys()];
-  if (all.length <= MAX_COLUMNS) return all;
+  if (all.length <= most) return all;
   const chosen = new Set([0, all.length - 1]);
   const changes = all.filter((c) => c > 0 && leadersAt[c] !== leadersAt[c - 1]);
   // Each set of leaders gets a column before any gets a second one.
   const isNew = (c: number): boolean => ![...chosen].some((other) => leadersAt[other] === leadersAt[c]);
-  for (const c of changes) if (chosen.size < MAX_COLUMNS && isNew(c)) chosen.add(c);
-  for (const c of changes.flatMap((change) => [change - 1, change])) if (chosen.size < MAX_COLUMNS) chosen.add(c);
+  for (const c of changes) if (chosen.size < most && isNew(c)) chosen.add(c);
+  for (const c of changes.flatMap((change) => [change - 1, change])) if (chosen.size < most) chosen.add(c);
   const gapAt = (c: number): number => Math.min(...[...chosen].map((other) => Math.abs(other - c)));
-  while (chosen.size < MAX_COLUMNS) chosen.add(all.reduce((a, b) => (gapAt(b) > gapAt(a) ? b : a)));
+  while (chosen.size < most) chosen.add(all.reduce((a, b) => (gapAt(b) > gapAt(a) ? b : a)));
   return [...chosen].sort((a, b) => a - b);
 }
 

@@ -15,6 +15,23 @@ describe('an experiment for a table', () => {
     assert.deepEqual(labelColumns('a,label,b\n1,x,2\n2,y,3\n'), ['label', 'a', 'b']);
   });
 
+  const PATIENTS = [
+    'id,diagnosis,name,size',
+    ...ROWS.map((_, i) => `${i + 1},${'MB'[i % 2]},person ${i},${i * 1.5}`),
+  ].join('\n');
+
+  it('offers a column of classes before a measurement that is only the last column', () => {
+    assert.deepEqual(labelColumns(PATIENTS), ['diagnosis', 'size', 'id', 'name']);
+  });
+
+  it('starts without a warning if the table has ids and names', () => {
+    const text = tableExperiment(TEMPLATE, 't.csv', PATIENTS, 'diagnosis');
+    return inFolder({ 't.csv': PATIENTS, 'e.syncline': text }, async ({ call }) => {
+      assert.match(text, /omit: \["id", "name"\]/);
+      assert.equal((await call(['check', 'e.syncline'])).stdout, '');
+    });
+  });
+
   for (const [label, problem] of [
     ['is "$&" ok', 'softmaxRegression'],
     ['price', 'leastSquares'],
