@@ -89,7 +89,7 @@ topology bad = fromFile("./${title}.json")
   it('draws a chart for an experiment without one', () =>
     inFolder({ 'rings.syncline': RINGS }, async ({ call }) => {
       const { stdout } = await call(['run', 'rings.syncline', '--format', 'charts']);
-      assert.match(stdout, /\nbusBandwidth by size\n.*\nsize = 1 MiB\n +ring █/);
+      assert.match(stdout, /\nbus bandwidth by size\n.*\nsize = 1 MiB\n +ring █/);
     }));
 
   it('prints no charts into a pipe, unless they are requested', () =>

@@ -127,12 +127,12 @@ function judgeOrder(
   }
 }
 
-function judgeCompanions({ quantities, columns, rows }: AnswerTable, { points, expect }: Evidence): void {
+function judgeCompanions({ metrics, columns, rows }: AnswerTable, { points, expect }: Evidence): void {
   for (const { cells } of rows) {
     for (const [c, { text, unit, point }] of cells.entries()) {
       const first = cells[c % columns.length];
       if (c < columns.length || first.isMissing) continue;
-      const metric = quantities[Math.floor(c / columns.length)];
+      const metric = metrics[Math.floor(c / columns.length)];
       const runs = points.find((one) => isAt(one, first.point))?.runs ?? [];
       const value = mean(runs.map((run) => finalValue(run, metric)));
       expect(

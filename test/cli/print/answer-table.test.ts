@@ -41,12 +41,13 @@ describe('the table of the answer in a terminal', () => {
   });
 
   it('stands between the headline and the evidence at the end, and is not piped', () => {
-    const table = formatAnswerTable(answerTable(report)!, 80);
+    const table = whole(80).trimEnd();
     for (const format of [formatReport, formatCharts]) {
       const [shown, piped] = [true, false].map((isTTY) => printed(report, isTTY, format).join('\n'));
-      assert.ok(shown.endsWith(`.\n${table}5 of 6 columns`), shown);
+      assert.ok(shown.endsWith(`.\n${table}`), shown);
+      assert.doesNotMatch(shown, /│ ring/);
       assert.ok(piped.includes(report.answer!.text.replaceAll('`', '')));
-      assert.doesNotMatch(piped, /5 of 6 columns/);
+      assert.ok(!piped.includes(table));
     }
   });
 

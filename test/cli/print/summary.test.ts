@@ -23,8 +23,8 @@ describe('`--format summary`', () => {
     inFolder({ 'a.syncline': GRID }, async ({ call }) => {
       const summary = (await call(['run', 'a.syncline', '--format', 'summary'])).stdout;
       const piped = (await call(['run', 'a.syncline'])).stdout;
-      assert.match(summary, /^test accuracy +lr = 0\.1 +lr = 1$/m);
-      assert.doesNotMatch(summary, /│ +testAccuracy|▒|▓/);
+      assert.match(summary, /^ +test accuracy +test accuracy /m);
+      assert.doesNotMatch(summary, /┌|▒|▓/);
       assert.match(piped, /│ +testAccuracy │/);
       assert.equal(piped.match(/^│ +(0\.1|1) │/gm)?.length, 8);
     }));

@@ -354,6 +354,6 @@ describe('tables of several seeds', () => {
     };
     const [row, ...others] = seedMeans(report as unknown as ExperimentReport).rows;
     // 4.303 / sqrt(3)
-    assert.deepEqual([cellText(row, time), row.loss, others], ['2 ± 2.5 s', null, []]);
+    assert.deepEqual([cellText(row, time), row.loss, others], ['2.0 ± 2.5 s', null, []]);
   });
 });

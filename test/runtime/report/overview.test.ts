@@ -122,7 +122,7 @@ describe('companions', () => {
     );
     const report = createReport(experiment, records);
     const { quantities, rows } = answerTable(report)!;
-    assert.deepEqual(quantities, ['validationLoss', 'testLoss', 'testAccuracy']);
+    assert.deepEqual(quantities, ['validation loss', 'test loss', 'test accuracy']);
     for (const { cells } of rows) {
       const fresh = records.flatMap((run) =>
         run.type === 'summary' &&
@@ -153,7 +153,7 @@ describe('companions', () => {
       'vary net = [torus(8, bandwidth: 25 GB/s), fullyConnected(8, bandwidth: 25 GB/s)]',
     );
     assert.match(report.answer!.text, /equal in their last loss.* lowest consensusError: 0 for `fullyConnected`/);
-    assert.deepEqual(answerTable(report)?.quantities, ['loss', 'consensusError']);
+    assert.deepEqual(answerTable(report)?.quantities, ['loss', 'consensus error']);
   });
 });
 
@@ -166,7 +166,7 @@ describe('the numbers of the table', () => {
   it('have three digits, their own unit, and an interval that is not 0', () => {
     assert.deepEqual(printed('s', { mean: 4.968, interval: 1.234 }, { mean: 0.00125, interval: 4e-7 }), [
       '4.97 ± 1.23 s',
-      '1.25 ± 0.0004 ms',
+      '1.2500 ± 0.0004 ms',
     ]);
     assert.deepEqual(printed('', { mean: 13108.2, interval: 46339 }, { mean: -0.5 }, { mean: 0 }), [
       '13,108 ± 46,339',

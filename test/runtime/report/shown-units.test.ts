@@ -140,7 +140,7 @@ describe('a column of sizes or bandwidths', () => {
   it('has one system of units', () => {
     const textsOf = (...rows: readonly Record<string, number>[]): string[] =>
       rows.map((row) => cellText(row, withUnitSystems([{ name: 'sent', unit: 'B' }], rows)[0]));
-    assert.deepEqual(textsOf({ sent: 18.9e9 }, { sent: 7.28e9, '±sent': 1e8 }), ['18.9 GB', '7.28 ± 0.1 GB']);
+    assert.deepEqual(textsOf({ sent: 18.9e9 }, { sent: 7.28e9, '±sent': 1e8 }), ['18.9 GB', '7.28 ± 0.10 GB']);
     assert.deepEqual(textsOf({ sent: 2 ** 20 }, { sent: 2 ** 30 }, { sent: 1e9 }), ['1 MiB', '1 GiB', '953.7 MiB']);
     const rates = [5, 1e9, 2e12, 2 ** 30];
     const unit = commonUnit({ unit: 'B/s' }, rates);

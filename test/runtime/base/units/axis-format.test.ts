@@ -4,7 +4,7 @@ import { axisFormat } from '../../../../runtime/base/units/axis-format.ts';
 describe('axis format', () => {
   it('a linear axis has the unit of its largest value in its title, and plain numbers at its ticks', () => {
     const format = axisFormat({ label: 'busBandwidth', unit: 'B/s', scale: 'linear' }, [3e6, 12.5e9]);
-    assert.equal(format.title, 'busBandwidth [GB/s]');
+    assert.equal(format.title, 'bus bandwidth [GB/s]');
     assert.equal(12.5e9 / format.factor, 12.5);
     assert.equal(format.labels([12.5])[0], '12.5');
   });

@@ -276,7 +276,7 @@ describe('a test loss that overflows', () => {
     assert.equal(report.rows[1].testLoss, null);
     const stored = readReport(JSON.parse(JSON.stringify(report)))!;
     const { quantities, rows } = overviewOf(stored).table!;
-    assert.deepEqual([quantities, rows[0].cells[1].text], [['loss', 'testLoss'], 'not finite']);
+    assert.deepEqual([quantities, rows[0].cells[1].text], [['loss', 'test loss'], 'not finite']);
   });
 
   itLong('is stated in the record, and an older record is read as before', async () => {
