@@ -35,6 +35,8 @@ export interface Usage {
   readonly operation?: Operation;
   /** `null` if the experiment has no network. */
   readonly shape?: NetworkShape | null;
+  /** The nodes that a library sees in the network. `advice` is present if they are a guess, and says what to write instead. */
+  readonly nodes?: { readonly count: number; readonly advice?: string };
   /** All collectives that the algorithm runs. Present only if each of them includes all ranks of the network. */
   readonly collectives?: readonly Collective[];
   /** The name of the kind in the `routes` line; `null` without that line. */

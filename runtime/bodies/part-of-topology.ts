@@ -4,6 +4,7 @@ import { isErrorFinding } from '../api/issue.ts';
 import { MAX_LINKS, MAX_RANKS } from '../api/limits.ts';
 import type { Network } from '../api/network.ts';
 import { BodyError } from '../base/compiler/interpreter.ts';
+import { withServersApart } from '../networks/routing/fabric-of.ts';
 import type { Placeable } from './layout.ts';
 import { tooLarge } from './link-list.ts';
 import type { BodyTopology } from './run-topology.ts';
@@ -15,8 +16,10 @@ export interface Part {
 }
 
 /** @throws BodyError for the statement `at` if the kind cannot be built with these values. */
-export function partOf({ descriptor, values, label }: BoundKind<TopologyDescriptor>, at: number): Part {
-  const isBody = (kind: TopologyDescriptor): kind is BodyTopology => 'layout' in kind;
+export function partOf(kind: BoundKind<TopologyDescriptor>, at: number): Part {
+  // Users number the switches of a body, so it has each NVSwitch of a table.
+  const { descriptor, values, label } = withServersApart(kind);
+  const isBody = (one: TopologyDescriptor): one is BodyTopology => 'layout' in one;
   if (isBody(descriptor)) {
     try {
       const { names } = descriptor.layout(values);

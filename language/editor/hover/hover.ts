@@ -33,6 +33,7 @@ import { type Spot, spotAt } from '../node-at.ts';
 import { describeCall } from './describe-call.ts';
 import { describeDataAt, describeDataIn } from './describe-data.ts';
 import { describeDeclared, describeFn, describeGiven, describeLocal, describeTypeName } from './describe-local.ts';
+import { describeReading } from './describe-reading.ts';
 import { describeShape } from './describe-shape.ts';
 import { shortened } from './shortened.ts';
 
@@ -180,7 +181,7 @@ function hoverDeclaration(document: LangiumDocument, node: AstNode, catalog: Cat
   const found = known === 'open' ? undefined : known;
   const parts = [docs.fence(sourceText(tupleLineOf(node) ?? node)), docOf(node)];
   if (ast.isLetDeclaration(node) && found) parts.push(describeLet(found.type, found.expr));
-  if (found?.expr?.op === 'kind') parts.push(describeShape(found.expr, catalog));
+  if (found?.expr?.op === 'kind') parts.push(describeShape(found.expr, catalog), describeReading(found.expr, catalog));
   parts.push(describeDataIn(found?.expr, catalog));
   return parts.filter(Boolean).join('\n\n');
 }

@@ -10,6 +10,8 @@ export interface Graph {
   readonly names?: readonly (string | undefined)[];
   /** What the file calls each rank. Unlike `names`, these can be numbers. */
   readonly rankNames?: readonly string[];
+  /** See `Network.areRanksByName`. */
+  readonly areRanksByName?: true;
   /** Number of consecutive ranks per node, if the file defines nodes. */
   readonly ranksPerNode?: number;
   /** The host of each rank, numbered from 0, if the file describes servers. */

@@ -131,6 +131,7 @@ function runGroups(
     },
     ...noteFields(notesOfGroups(setup, { results: results.value, routed, sharesLinks, busy, time, timeApart })),
     ...(isChosen && { chosen }),
+    reading: results.value[0].reading,
     routes: routing
       ? routedBy(routing.descriptor.name, runnable.schedule)
       : noteOnRoutes(cables, () => own.flatMap(({ job }) => job.connections), runnable.schedule),

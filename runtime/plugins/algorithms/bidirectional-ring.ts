@@ -11,6 +11,7 @@ import {
   ringSteps,
 } from '../../collectives/index.ts';
 import { defineOrderingAlgorithm } from '../../networks/index.ts';
+import { searchedOrder } from './nccl/rings.ts';
 
 export const bidirectionalRing = defineOrderingAlgorithm({
   name: 'bidirectionalRing',
@@ -44,10 +45,12 @@ ranks at 1 GiB, it is half of the time of \`ring\` within 1 %, like \`ring_bi\` 
   params: { order: RING_ORDER_PARAM },
   examples: ['bidirectionalRing', 'bidirectionalRing(order: rank)'],
   byLinks: 'oneForm',
+  searchesRings: () => true,
   keepsNumbers: ({ order }) => order === 'rank',
   build: (network, { order }) => {
     const { nRanks } = network.shape;
-    const rankAt = ringOrder(network, order);
+    const searched = searchedOrder(network);
+    const rankAt = searched ? (place: number) => searched[place] : ringOrder(network, order);
     const circle: Ring = { length: nRanks, rankAt, firstChunk: 0, chunksPerPiece: 1, firstPiece: 0 };
     const back: Ring = { ...circle, rankAt: (place) => rankAt(nRanks - 1 - place), firstChunk: nRanks };
     const nSteps = ringSteps(nRanks);

@@ -1,7 +1,7 @@
 /** An all-reduce from Bruck's all-gather and its reverse. Distances increase, or decrease as in PAT of NCCL. */
 
 import { defineAlgorithm } from '../../api/descriptor.ts';
-import type { TransferSink } from '../../api/schedule.ts';
+import type { Network } from '../../api/network.ts';
 import { bruckExchange } from './shared/exchange.ts';
 
 export const bruck = defineAlgorithm({
@@ -51,54 +51,66 @@ steps and bytes on all networks.`,
   examples: ['bruck', 'bruck(order: farFirst)'],
   calledElsewhere: ['pat'],
   exchange: (_network, _values, loads) => bruckExchange(loads),
-  build: ({ shape: { nRanks } }, { order }) => {
+  build: (network, { order }) => {
+    const { nRanks } = network.shape;
     const nRounds = Math.ceil(Math.log2(nRanks));
-    const emitRound = order === 'nearFirst' ? emitNear : emitFar;
+    const distanceIn = (step: number): number => {
+      const round = step >= nRounds ? step - nRounds : nRounds - 1 - step;
+      return 2 ** (order === 'nearFirst' ? round : nRounds - 1 - round);
+    };
+    // On a single port, a message that starts early only delays the previous step, which all ranks wait for.
+    const waits = hasSinglePorts(network);
+    /** If ranks wait, the largest message comes last. It then arrives last, whether messages queue or share the port. */
+    const messagesOf = (step: number, holder: number): readonly Range[] => {
+      const ranges = (order === 'nearFirst' ? rangesOf : singleChunks)(nRanks, distanceIn(step), holder);
+      return waits && ranges.length === 2 ? ranges.toSorted((a, b) => a.count - b.count) : ranges;
+    };
+    const lastChunkTo = (rank: number, step: number): number =>
+      messagesOf(step, step >= nRounds ? (rank + distanceIn(step)) % nRanks : rank).at(-1)!.chunk;
     return {
       nRanks,
       nChunks: nRanks,
       nSteps: 2 * nRounds,
       stepsPerPhase: nRounds,
       emit: (step, out) => {
-        const gathering = step >= nRounds;
-        const round = gathering ? step - nRounds : nRounds - 1 - step;
-        const distance = 2 ** (order === 'nearFirst' ? round : nRounds - 1 - round);
+        const distance = distanceIn(step);
         for (let holder = 0; holder < nRanks; holder++) {
           const other = (holder - distance + nRanks) % nRanks;
-          emitRound(nRanks, distance, holder, (chunk, count) => move(out, gathering, chunk, holder, other, count));
+          const isGathering = step >= nRounds;
+          const after = waits && step > 0 ? lastChunkTo(isGathering ? holder : other, step - 1) : -1;
+          for (const { chunk, count } of messagesOf(step, holder)) {
+            if (isGathering) out.copy(chunk, holder, other, count, -1, after);
+            else out.reduce(chunk, other, holder, count, -1, after);
+          }
         }
       },
     };
   },
 });
 
-/** A message of the all-gather from `holder` to `other`, or of the reduce-scatter in the opposite direction. */
-function move(
-  out: TransferSink,
-  gathering: boolean,
-  chunk: number,
-  holder: number,
-  other: number,
-  count: number,
-): void {
-  if (gathering) out.copy(chunk, holder, other, count);
-  else out.reduce(chunk, other, holder, count);
+/** Whether each rank has one link, which leads to a switch. */
+function hasSinglePorts({ shape: { nRanks }, to, outStart, outLinks }: Network): boolean {
+  return outStart[nRanks] === nRanks && outLinks.subarray(0, nRanks).every((link) => to[link] >= nRanks);
 }
 
-type Move = (chunk: number, count: number) => void;
+interface Range {
+  readonly chunk: number;
+  readonly count: number;
+}
 
 /**
  * A rank holds `distance` consecutive chunks, beginning with its own. It sends them to the rank at this distance before it, without those
  * that this rank already has.
  */
-function emitNear(nRanks: number, distance: number, holder: number, send: Move): void {
+function rangesOf(nRanks: number, distance: number, holder: number): readonly Range[] {
   const count = Math.min(distance, nRanks - distance);
   const untilLast = Math.min(count, nRanks - holder);
-  send(holder, untilLast);
-  if (count > untilLast) send(0, count - untilLast);
+  const first = { chunk: holder, count: untilLast };
+  return count > untilLast ? [first, { chunk: 0, count: count - untilLast }] : [first];
 }
 
 /** A rank holds every second multiple of `distance`, counted from its own chunk. */
-function emitFar(nRanks: number, distance: number, holder: number, send: Move): void {
-  for (let offset = 0; offset + distance < nRanks; offset += 2 * distance) send((holder + offset) % nRanks, 1);
+function singleChunks(nRanks: number, distance: number, holder: number): readonly Range[] {
+  const length = Math.ceil((nRanks - distance) / (2 * distance));
+  return Array.from({ length }, (_, nth) => ({ chunk: (holder + 2 * nth * distance) % nRanks, count: 1 }));
 }

@@ -7,6 +7,7 @@ import { DATA_CODE, dataNote } from '../../base/notes/data-note.ts';
 import { givenNotes, textOfNote } from '../../base/notes/note.ts';
 import { PLAIN_TEXT, readPlainNote } from '../../base/notes/read-plain-text.ts';
 import type { Results } from '../results/results.ts';
+import { withSharedReadings } from './network-readings.ts';
 import { createNoteScope } from './note-scope.ts';
 
 type Runs = readonly SummaryRecord[];
@@ -15,7 +16,8 @@ const isMeasured = ({ data }: Note): boolean => typeof data?.severity === 'numbe
 const hasNote = ({ notes = [] }: SummaryRecord, { text }: Note): boolean => notes.includes(text);
 
 export function notesOfRuns(results: Results): readonly NoteOrText[] {
-  const runs = results.finished.filter((record) => record?.type === 'summary');
+  const summaries = results.finished.filter((record) => record?.type === 'summary');
+  const runs = withSharedReadings(summaries, results);
   const distinct = [...groupBy(runs.filter(({ notes }) => notes).flatMap(givenNotes), textOfNote).values()].map(
     ([note]) => (typeof note === 'string' ? readPlainNote(note) : note),
   );

@@ -4,9 +4,10 @@
  */
 import type { Merging, NetworkShape } from '../../../api/network.ts';
 import { groupBy } from '../../../base/group-by.ts';
+import { deadEndsOfGraph } from '../../reading/dead-ends.ts';
 import type { Graph, GraphLink } from '../graph.ts';
 import { compareSwitches } from './compare-switches.ts';
-import { type SwitchSets, switchSets } from './switch-sets.ts';
+import { type SwitchSets, setsInServers, switchSets } from './switch-sets.ts';
 
 /** s: 10 µs, with a margin for rounding. Parallel cables whose latencies differ by more stay apart. */
 const MAX_LATENCY_GAP = 10e-6 * (1 + 1e-9);
@@ -17,6 +18,10 @@ export interface MergedGraph extends Pick<NetworkShape, 'mergedUplinks'> {
   readonly merging?: Merging;
   /** Per vertex of the given graph: its number if the switches are merged. Absent if none have equivalent paths. */
   readonly mergedVertices?: Int32Array;
+  /** `true` if switches were merged outside of servers. */
+  readonly hasMergedSpines?: boolean;
+  /** See `Network.stripedVertices`. */
+  readonly stripedVertices?: Int32Array;
 }
 
 /** What the reader of a format with merging returns. `topologyOfGraph` merges it again with the speed of the call. */
@@ -27,18 +32,39 @@ export function mergeGraph(listed: Graph): MergedGraph {
   if (!hasAllSpeeds(listed)) return { graph: listed };
   const withTrunks = mergeCables(listed);
   const sets = switchSets(listed);
+  const { graph, merging, mergedVertices } = mergeSets(listed, sets);
+  if (!graph) return { ...withTrunks, ...(mergedVertices && { mergedVertices }) };
+  const mergedUplinks = uplinksOfLeaves(withTrunks.graph.links, sets);
+  return { graph, merging: merging ?? withTrunks.merging, mergedVertices, mergedUplinks, hasMergedSpines: true };
+}
+
+/** Merges the NVSwitches of each server in a result of `mergeGraph`, because the hardware stripes each message over them. */
+export function mergeServers(merged: MergedGraph): MergedGraph {
+  if (!hasAllSpeeds(merged.graph)) return merged;
+  const { graph, merging, mergedVertices } = mergeSets(merged.graph, setsInServers(merged.graph));
+  if (!graph) return merged;
+  return {
+    graph,
+    merging: merged.merging === 'unequalSwitches' ? merged.merging : (merging ?? merged.merging),
+    stripedVertices: mergedVertices,
+    mergedUplinks: merged.mergedUplinks,
+    hasMergedSpines: merged.hasMergedSpines,
+  };
+}
+
+/** The result has no `graph` if the switches stay apart. */
+function mergeSets(listed: Graph, sets: SwitchSets): Partial<MergedGraph> {
   const nMembers = new Map<number, number>();
   for (const set of sets.setOf) nMembers.set(set, (nMembers.get(set) ?? 0) + 1);
   const nSwitches = nMembers.size - listed.nRanks;
-  if (nSwitches === listed.nSwitches) return withTrunks;
+  if (nSwitches === listed.nSwitches) return {};
   const likeness = compareSwitches(listed.links, sets);
-  if (likeness === 'different') return withTrunks;
+  if (likeness === 'different') return {};
 
   const numbers = new Map([...nMembers.keys()].map((set, vertex) => [set, vertex]));
   const mergedVertices = sets.setOf.map((set) => numbers.get(set)!);
   // Latencies do not change the numbers by which users name switches.
-  if (bundlesOf(listed.links, (vertex) => mergedVertices[vertex]).some(mixesLatencies))
-    return { ...withTrunks, mergedVertices };
+  if (bundlesOf(listed.links, (vertex) => mergedVertices[vertex]).some(mixesLatencies)) return { mergedVertices };
   const names = [...nMembers].map(([set, count]) => {
     const name = listed.names?.[set];
     return name && count > 1 ? `${name} and ${count - 1} more` : name;
@@ -46,10 +72,21 @@ export function mergeGraph(listed: Graph): MergedGraph {
   const links = summedLinks(listed.links, (vertex) => mergedVertices[vertex]);
   return {
     graph: { ...listed, ...(listed.names && { names }), nSwitches, links },
-    merging: likeness === 'equal' ? 'equalSwitches' : 'unequalSwitches',
+    merging: likeness === 'equal' ? 'equalSwitches' : mergingWithoutDeadEnds(listed, sets),
     mergedVertices,
-    mergedUplinks: uplinksOfLeaves(withTrunks.graph.links, sets),
   };
+}
+
+/** A login host on a leaf lands in the set of the spines. It has no traffic, so it does not make them unequal. */
+function mergingWithoutDeadEnds(listed: Graph, { setOf, levels }: SwitchSets): Merging | undefined {
+  const dead = deadEndsOfGraph(listed);
+  if (dead.size === 0) return 'unequalSwitches';
+  const live = setOf.filter((_, vertex) => !dead.has(vertex));
+  if (new Set(live).size === live.length) return undefined;
+  const links = listed.links.filter(({ from, to }) => !dead.has(from) && !dead.has(to));
+  const firstLive = (set: number): number => setOf.findIndex((own, vertex) => own === set && !dead.has(vertex));
+  const apart = setOf.map((set, vertex) => (dead.has(vertex) ? vertex : dead.has(set) ? firstLive(set) : set));
+  return compareSwitches(links, { setOf: apart, levels }) === 'equal' ? 'equalSwitches' : 'unequalSwitches';
 }
 
 /** Merges only parallel cables. */

@@ -1,7 +1,7 @@
 /** Selects the form in which the graph of a file is simulated: merged, with its real switches, or cable by cable. */
-import { KEPT_APART, type KeptApart } from '../../../api/network.ts';
+import { KEPT_APART, type KeptApart, SERVERS_APART } from '../../../api/network.ts';
 import type { Graph } from '../graph.ts';
-import { type MergedGraph, mergeCables, mergeGraph } from './merge-graph.ts';
+import { type MergedGraph, mergeCables, mergeGraph, mergeServers } from './merge-graph.ts';
 
 export interface MergeValues {
   /** B/s of the links without their own; 0 if it is not given. */
@@ -10,6 +10,7 @@ export interface MergeValues {
   readonly latency: number;
   readonly mergeSwitches?: boolean;
   readonly [KEPT_APART]?: KeptApart;
+  readonly [SERVERS_APART]?: boolean;
 }
 
 /** `mergedVertices` has the meaning of `Network.mergedVertices`. */
@@ -25,9 +26,11 @@ export function simulatedGraph(read: Graph, values: MergeValues): SimulatedGraph
   });
   const listed = { ...read.unmerged, links };
   const { mergedVertices, ...merged } = mergeGraph(listed);
-  const canMerge = merged.merging !== undefined;
+  const striped = mergeServers(merged);
+  const canMerge = striped.merging !== undefined || striped.graph.nSwitches < listed.nSwitches;
   if (values.mergeSwitches === false) return { graph: listed, canMerge };
   if (values[KEPT_APART] === 'cables') return { graph: listed, mergedVertices, canMerge };
   if (values[KEPT_APART] === 'switches') return { ...mergeCables(listed), mergedVertices, canMerge };
+  if (striped.stripedVertices && !values[SERVERS_APART]) return { ...striped, canMerge };
   return { ...merged, ...(merged.graph.nSwitches === listed.nSwitches && { mergedVertices }), canMerge };
 }

@@ -28,7 +28,7 @@ export function linksOfCable(network: Network, a: number, b: number): readonly n
   return [...from.keys()].filter((link) => joins(from[link], to[link]) || joins(to[link], from[link]));
 }
 
-export function otherLinks(network: Network, a: number, b: number): number[] {
+function otherLinks(network: Network, a: number, b: number): number[] {
   const gone = new Set(linksOfCable(network, a, b));
   return [...network.from.keys()].filter((link) => !gone.has(link));
 }

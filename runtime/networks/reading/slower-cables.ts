@@ -1,28 +1,33 @@
-/** Finds the cables of a network that are probably faults: those that are slower than their peers, and those that lead nowhere. */
+/** Finds the cables of switches that are slower than their peers, such as a port that has negotiated half its speed. */
 import type { Network } from '../../api/network.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { SIMILAR } from '../arrange/even-speeds.ts';
 import { medianOf } from '../arrange/nominal-speeds.ts';
+import { linksFrom } from '../build/links-from.ts';
+import { deadEnds } from './dead-ends.ts';
 
-export interface SlowCable {
+export interface SlowerCable {
+  /** The lower vertex first. */
   readonly ends: readonly [number, number];
-  /** B/s, its own and that of its peers. */
+  /** B/s of this cable, and the median of its peers. */
   readonly speed: number;
   readonly usual: number;
 }
 
-const linksFrom = ({ outStart, outLinks }: Network, vertex: number): Int32Array =>
-  outLinks.subarray(outStart[vertex], outStart[vertex + 1]);
+const ALL_NICS = -1;
 
 /** The slowest first. Peers lead from one switch to the same level; all NICs count as one switch. */
-export function slowCables(network: Network): readonly SlowCable[] {
+export function slowerCables(network: Network): readonly SlowerCable[] {
   const { shape, from, to, bandwidth } = network;
   const levels = levelsOf(network);
+  const dead = deadEnds(network);
   const isNic = (links: Int32Array): boolean =>
     links.length === 2 && links.filter((link) => to[link] < shape.nRanks).length === 1;
-  const hubOf = (vertex: number): number => (isNic(linksFrom(network, vertex)) ? -1 : vertex);
-  const ofSwitches = [...from.keys()].filter((link) => from[link] >= shape.nRanks);
-  const found = new Map<string, SlowCable>();
+  const hubOf = (vertex: number): number => (isNic(linksFrom(network, vertex)) ? ALL_NICS : vertex);
+  const ofSwitches = [...from.keys()].filter(
+    (link) => from[link] >= shape.nRanks && !dead.has(from[link]) && !dead.has(to[link]),
+  );
+  const found = new Map<string, SlowerCable>();
   for (const peers of groupBy(ofSwitches, (link) => `${hubOf(from[link])} ${levels[to[link]]}`).values()) {
     const usual = medianOf(bandwidth, peers);
     for (const link of peers.filter((one) => SIMILAR * bandwidth[one] < usual)) {
@@ -33,16 +38,6 @@ export function slowCables(network: Network): readonly SlowCable[] {
   return [...found.values()].sort(
     (a, b) => a.speed / a.usual - b.speed / b.usual || a.ends[0] - b.ends[0] || a.ends[1] - b.ends[1],
   );
-}
-
-/** Switches with a single neighbour, which is a switch too. They carry no traffic, and may be mistyped ranks. */
-export function deadEnds(network: Network): readonly number[] {
-  const { shape, to } = network;
-  const switches = Array.from({ length: shape.nSwitches }, (_, nth) => shape.nRanks + nth);
-  return switches.filter((vertex) => {
-    const heads = linksFrom(network, vertex).map((link) => to[link]);
-    return heads[0] >= shape.nRanks && heads.every((head) => head === heads[0]);
-  });
 }
 
 /** Per vertex: the number of links from the nearest rank. */
