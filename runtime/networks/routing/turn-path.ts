@@ -5,6 +5,7 @@
  * with parallel cables to its switch, distributes its destinations over them.
  */
 import type { Network } from '../../api/network.ts';
+import { linksFrom } from '../build/links-from.ts';
 import type { Router } from './routing.ts';
 import { hopsTo, type LinksInto, linksInto } from './spread-path.ts';
 import { switchDimensions } from './switch-dimensions.ts';
@@ -148,7 +149,10 @@ function walk(network: Network, { goal, into, hops, speeds }: PathsTo, taken: Wa
         if (hops[to[outLinks[k]]] === hops[vertex] - 1) links.push(outLinks[k]);
       }
       if (speeds) keepFastest(links, network, speeds);
-      if (vertex < shape.nRanks && hops[vertex] > 2 && links.length > 1) keepFirstDimension(links, network, hops);
+      if (vertex < shape.nRanks && hops[vertex] > 2 && links.length > 1) {
+        keepFirstDimension(links, network, hops);
+        keepInsideNode(links, network, vertex);
+      }
       ways = { links, next: vertex < shape.nRanks ? vertex : 0 };
       taken[vertex] = ways;
     }
@@ -184,6 +188,22 @@ function keepFirstDimension(links: number[], network: Network, hops: Int32Array)
   const own = links.map((link) => dimensions[to[link] - shape.nRanks]);
   const relay = relays[own.indexOf(Math.min(...own))];
   links.splice(0, links.length, ...links.filter((_, i) => relays[i] === relay));
+}
+
+/**
+ * A message to another rail changes its rail in the node of its sender, as on the built-in machines. If some messages did
+ * so at the receiver instead, the NICs would be unevenly loaded.
+ */
+function keepInsideNode(links: number[], network: Network, rank: number): void {
+  const { shape, to } = network;
+  const size = shape.groups?.size ?? 1;
+  const isOfNode = (vertex: number): boolean =>
+    vertex < shape.nRanks && Math.floor(vertex / size) === Math.floor(rank / size);
+  const isInside = (link: number): boolean =>
+    isOfNode(to[link]) || linksFrom(network, to[link]).every((next) => isOfNode(to[next]));
+  const inside = size > 1 ? links.filter(isInside) : [];
+  const leaveByNics = links.every((link) => inside.includes(link) || to[link] >= shape.nRanks);
+  if (inside.length > 0 && leaveByNics) links.splice(0, links.length, ...inside);
 }
 
 /** Removes the links with which the rest of the path is slower than with others. */

@@ -15,12 +15,13 @@ reduce-scatter has the same steps in reverse. The number of ranks need not be a 
 distance. \`farFirst\` is the order of PAT in NCCL: first 1 chunk at the largest distance, at the end half of all chunks at distance 1.
 This is better if ranks with neighbouring numbers are close. Its chunks are not contiguous, so they are separate messages here.
 
-**Cost** with p = log2(n) rounded up, latency L and bandwidth B, where each pair has a link of its own: at most \`2 p L + 2 (n - 1) S /
-(n B)\`, and exactly this for Bruck's order on n = 2^p. A range that continues at chunk 0 after the last one needs two messages, and
-separate messages are forwarded separately. So for other n, and with the order of PAT, parts of a step overlap with the next one.
+**Cost** with p = log2(n) rounded up, latency L between two ranks and bandwidth B: \`2 p L + 2 (n - 1) S / (n B)\`. Bruck's order takes exactly
+this time on a switch, for any n: a rank with a single port begins a step when it has received the previous one. Elsewhere, and with the order of PAT,
+each message starts as soon as its chunks have arrived, so that steps overlap. If each pair has a link of its own, the time is then at most the formula;
+where messages share links, as on a ring, it is longer.
 
-**Validated**: the time equals the formula for \`nearFirst\` on 2 to 64 fully connected ranks, and is lower on other networks; tests check
-steps and bytes on all networks.`,
+**Validated**: the time equals the formula for \`nearFirst\` on a switch with 2 to 20 ranks, with the flow and analytic engines, and on 2, 8 and 64
+fully connected ranks; tests check steps and bytes on all networks.`,
   cites: [
     {
       authors: 'J. Bruck, C.-T. Ho, S. Kipnis, E. Upfal, D. Weathersby',
@@ -59,11 +60,11 @@ steps and bytes on all networks.`,
       return 2 ** (order === 'nearFirst' ? round : nRounds - 1 - round);
     };
     // On a single port, a message that starts early only delays the previous step, which all ranks wait for.
-    const waits = hasSinglePorts(network);
+    const waits = order === 'nearFirst' && hasSinglePorts(network);
     /** If ranks wait, the largest message comes last. It then arrives last, whether messages queue or share the port. */
     const messagesOf = (step: number, holder: number): readonly Range[] => {
       const ranges = (order === 'nearFirst' ? rangesOf : singleChunks)(nRanks, distanceIn(step), holder);
-      return waits && ranges.length === 2 ? ranges.toSorted((a, b) => a.count - b.count) : ranges;
+      return waits ? ranges.toSorted((a, b) => a.count - b.count) : ranges;
     };
     const lastChunkTo = (rank: number, step: number): number =>
       messagesOf(step, step >= nRounds ? (rank + distanceIn(step)) % nRanks : rank).at(-1)!.chunk;

@@ -11,7 +11,7 @@ import {
 } from '../../../collectives/index.ts';
 import { linkPlaces, machineOfNetwork } from '../../../nccl/index.ts';
 import { twinTrees } from '../double-binary-tree/twin-trees.ts';
-import { channelsOfPorts } from './rings.ts';
+import { channelsOfInnerPlanes, channelsOfPorts } from './rings.ts';
 
 /** No machine has more GPUs. In a larger network without nodes, the binary trees join single ranks. */
 const MOST_IN_CHAIN = 72;
@@ -53,11 +53,13 @@ function chainsOfChannels(network: Network, channels: number): readonly (readonl
   // All channels share the link between the sockets, so a limit must not change its load.
   const sharesPcie = isOneHost && network.shape.nSwitches > 1 && machineOfNetwork(network).fabric === 'pcie';
   const nChannels = sharesPcie ? usual : channels || usual;
+  // Successive channels take successive NVSwitches, so each NIC gets a run of them.
+  const nPerNic = size > 1 && channelsOfInnerPlanes(network).includes(nChannels) ? nChannels / usual : 1;
   const onGrid = ringOrder(network, 'hamiltonian');
   return Array.from({ length: nChannels }, (_, nth) => {
     const way = isGrid
       ? Array.from({ length: size }, (_, place) => onGrid(place))
-      : wayThroughNode(size, isMesh, nth, nChannels);
+      : wayThroughNode(size, isMesh, Math.floor(nth / nPerNic), nChannels / nPerNic);
     return Array.from({ length: nRanks / size }, (_, node) => way.map((place) => node * size + place));
   });
 }
