@@ -47,7 +47,8 @@ function wordNodes(nRanks: number, nNodes: number): string {
 /** What to write instead of a guess. */
 export function adviceOnNodes({ source, nodes }: Pick<Reading, 'source' | 'nodes'>): string {
   if (source === 'file') return 'state the nodes with `ranksPerNode` (1 for separate hosts)';
-  if (nodes?.hasSlowUplinks) return 'for separate hosts, use a table in `fromFile` with `ranksPerNode: 1`';
+  const fitsLeafSpine = nodes?.count === 1 || (source === 'body' && !nodes?.hasSlowUplinks);
+  if (!fitsLeafSpine) return 'for separate hosts, use a table in `fromFile` with `ranksPerNode: 1`';
   return 'for separate hosts, use `leafSpine`';
 }
 

@@ -16,9 +16,9 @@ distance. \`farFirst\` is the order of PAT in NCCL: first 1 chunk at the largest
 This is better if ranks with neighbouring numbers are close. Its chunks are not contiguous, so they are separate messages here.
 
 **Cost** with p = log2(n) rounded up, latency L between two ranks and bandwidth B: \`2 p L + 2 (n - 1) S / (n B)\`. Bruck's order takes exactly
-this time on a switch, for any n: a rank with a single port begins a step when it has received the previous one. Elsewhere, and with the order of PAT,
+this time on a switch, for any n: there, a rank begins a step when it has received the previous one. Elsewhere, and with the order of PAT,
 each message starts as soon as its chunks have arrived, so that steps overlap. If each pair has a link of its own, the time is then at most the formula;
-where messages share links, as on a ring, it is longer.
+where messages share links, as on a ring or on several switches, it can be longer.
 
 **Validated**: the time equals the formula for \`nearFirst\` on a switch with 2 to 20 ranks, with the flow and analytic engines, and on 2, 8 and 64
 fully connected ranks; tests check steps and bytes on all networks.`,
@@ -59,8 +59,8 @@ fully connected ranks; tests check steps and bytes on all networks.`,
       const round = step >= nRounds ? step - nRounds : nRounds - 1 - step;
       return 2 ** (order === 'nearFirst' ? round : nRounds - 1 - round);
     };
-    // On a single port, a message that starts early only delays the previous step, which all ranks wait for.
-    const waits = order === 'nearFirst' && hasSinglePorts(network);
+    // On one switch, a message that starts early only delays the previous step, which all ranks wait for.
+    const waits = order === 'nearFirst' && isOnOneSwitch(network);
     /** If ranks wait, the largest message comes last. It then arrives last, whether messages queue or share the port. */
     const messagesOf = (step: number, holder: number): readonly Range[] => {
       const ranges = (order === 'nearFirst' ? rangesOf : singleChunks)(nRanks, distanceIn(step), holder);
@@ -89,9 +89,9 @@ fully connected ranks; tests check steps and bytes on all networks.`,
   },
 });
 
-/** Whether each rank has one link, which leads to a switch. */
-function hasSinglePorts({ shape: { nRanks }, to, outStart, outLinks }: Network): boolean {
-  return outStart[nRanks] === nRanks && outLinks.subarray(0, nRanks).every((link) => to[link] >= nRanks);
+/** Whether each rank has one link, and all lead to the same switch. */
+function isOnOneSwitch({ shape: { nRanks }, to, outStart, outLinks }: Network): boolean {
+  return outStart[nRanks] === nRanks && outLinks.subarray(0, nRanks).every((link) => to[link] === to[outLinks[0]]);
 }
 
 interface Range {

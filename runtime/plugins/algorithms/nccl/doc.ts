@@ -52,8 +52,17 @@ messages with \`Simple\`, with one startup and one latency, at ${percent(inSends
 So does an all-to-all of up to 64 ranks, if that is faster.
 
 **Networks** A server from \`fromFile\` is one node, with the costs of PCIe unless NVLinks connect the GPUs of the job.
-Elsewhere, nodes are detected from the links, as groups of ranks with faster links among themselves. If one switch connects all ranks, they are the
-GPUs of one node; in fat-trees, each rank is a node. On up to ${MOST_RANKS_SEARCHED} ranks, rings are searched on any cables, such as the NVLinks of a DGX-1; on up to ${MOST_RANKS_REPEATED}, the
+Elsewhere, nodes are detected from the links, and the result says how, unless the topology or \`ranksPerNode\` of \`fromFile\` states them:
+
+| cables | are read as |
+| --- | --- |
+| ranks with NVLinks or NICs beside their leaf, or with more than 100 GB/s to one switch | the GPUs of servers |
+| leaves with several uplinks of at least 2/3 of the speed of their ports, or with one uplink of over twice that speed | hosts with one GPU each |
+| one switch for all ranks, or slower uplinks | one node per switch; that is a guess, and the result has a warning |
+
+A listed NIC counts as a part of its cable. If a network lists several NVSwitches per server, \`nccl\` also tries a channel for each NIC and NVSwitch.
+
+**Rings** On up to ${MOST_RANKS_SEARCHED} ranks, rings are searched on any cables, such as the NVLinks of a DGX-1; on up to ${MOST_RANKS_REPEATED}, the
 rings of one node are repeated in all nodes. As in NCCL, bandwidths choose the rings, so on irregular networks a faster cable can lead to a longer
 ring, and a tenth more time for small messages. With two or more \`channels\` on direct cables, the search is limited to that many rings, and a limit that costs no
 bandwidth changes nothing, also on a full mesh. On tori, meshes and rails, explicit channels take the rings that \`ring\` describes.
