@@ -89,4 +89,21 @@ export const CORRECTIONS: readonly Correction[] = [
     advice:
       'unless `samples` was written, the `accelerator` of the workers timed one sample instead of their batch; run it again.',
   },
+  {
+    releases: ['0.5.0', '0.13.0'],
+    affects: (_, kinds) =>
+      kinds.some(({ kind, body }) => !body && (kind === 'nccl' || kind === 'ncclCosts')) &&
+      kinds.some(
+        ({ kind, body, args }) => !body && kind === 'leafSpine' && (mayBe(args.spines, 1) || mayBe(args.leaves, 1)),
+      ),
+    advice:
+      'the costs of NCCL took the hosts of a `leafSpine` with one spine or one leaf for the GPUs of servers; run it again.',
+  },
+  {
+    releases: ['0.1.0', '0.13.0'],
+    affects: (_, kinds) =>
+      kinds.some(({ kind, body, args }) => !body && kind === 'bruck' && mayBe(args.order, 'nearFirst')) &&
+      kinds.some(({ kind, body }) => !body && kind === 'switched'),
+    advice: '`bruck` could take up to 80 % longer on a switch than its formula; run it again.',
+  },
 ];

@@ -1,0 +1,165 @@
+/** How networks are read, and what results and the editor say about it. */
+import assert from 'node:assert/strict';
+import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
+import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import { createReport } from '../../../../runtime/report/create-report.ts';
+import { hover } from '../../../language/editor/editor-harness.ts';
+import { itLong } from '../../../size.ts';
+import { analyzeBeside, planBeside } from '../files/plan-beside.ts';
+import { assertClose, filesOf, GPUS, HOSTS, hosts, type Rows, range, run, SERVERS } from './tables.ts';
+
+const nccl = (network: string, rows?: Rows) => run(`allreduce 1 GB on ${network} using nccl`, rows);
+const withNodes = (size: number): string => `fromFile("./t.csv", ranksPerNode: ${size})`;
+/** ms of a ring over ports of 100 Gb/s, of which NCCL reaches 98 % between hosts. */
+const ringOfHosts = (n: number): number => (2 * (n - 1) * 80) / n / 0.98;
+
+const ONE_SWITCH = range(8).map((host) => `host${host},leaf0,100`);
+const SLOW_UPLINK = hosts(3, 400).map((row) => row.replace('leaf1,spine1,400', 'leaf1,spine1,40'));
+
+async function warningsOn(rows: Rows, line: string): Promise<string> {
+  const { issues } = await analyzeBeside(filesOf(rows), `experiment e { ${line} }`);
+  return issues.map(({ message }) => message).join('\n');
+}
+
+describe('the nodes of a network', () => {
+  itLong('are hosts if the uplinks show it, also in unequal racks and beside a fast storage host', async () => {
+    for (const rows of [hosts(1, 800), hosts(2, 100), [...hosts(2, 100), 'store0,leaf0,400', 'store1,leaf1,400']]) {
+      const { ms, lines, isWarning } = await nccl(HOSTS, rows);
+      assertClose(ms, ringOfHosts(8), 0.01);
+      assert.match(lines[0], /^the network is read as 8 hosts with one GPU each/);
+      assert.ok(!isWarning, lines[0]);
+    }
+    assertClose((await nccl(HOSTS, hosts(2, 400).slice(1))).ms, ringOfHosts(7), 0.01);
+  });
+
+  itLong('are a stated guess otherwise, which `ranksPerNode` replaces', async () => {
+    for (const [rows, nodes] of [
+      [ONE_SWITCH, '1 node of 8'],
+      [hosts(1, 100), '2 nodes of 4'],
+    ] as const) {
+      const guessed = await nccl(HOSTS, rows);
+      // PCIe reaches 80 % of its bandwidth.
+      assertClose(guessed.ms, 140 / 0.8, 0.01);
+      assert.match(guessed.lines[0], new RegExp(`${nodes} GPUs; that is a guess; .*ranksPerNode`));
+      assert.ok(guessed.isWarning);
+      const stated = await nccl(withNodes(1), rows);
+      assertClose(stated.ms, ringOfHosts(8), 0.01);
+      assert.deepEqual(stated.lines, []);
+      const confirmed = await nccl(withNodes(Number(nodes.at(-1))), rows);
+      assert.deepEqual([confirmed.ms, confirmed.lines], [guessed.ms, []]);
+    }
+    assert.match(await warningsOn(ONE_SWITCH, `allreduce 1 GB on ${withNodes(3)} using ring`), /must divide the 8/);
+  });
+
+  itLong('keep a ring inside each rack if hosts are stated, whatever their names', async () => {
+    const mixed = hosts(1, 100).map((row, nth) => (nth < 8 ? `host${nth},leaf${nth % 2},100` : row));
+    assertClose((await nccl(withNodes(1), mixed)).ms, ringOfHosts(8), 0.01);
+  });
+
+  itLong('of `leafSpine` are hosts, unless its uplinks are slow', async () => {
+    const { ms, lines } = await nccl('leafSpine(2, 4, 1, bandwidth: 100 Gbps)');
+    assertClose(ms, ringOfHosts(8), 0.01);
+    assert.deepEqual(lines, []);
+    const slow = await nccl('leafSpine(2, 4, 2, bandwidth: 100 Gbps, spineBandwidth: 50 Gbps)');
+    assert.match(slow.lines[0], /2 nodes of 4 GPUs; that is a guess; .*`ranksPerNode: 1`/);
+  });
+
+  itLong('stay the same inside `placed`, with `across` and in a training', async () => {
+    const training = `train quadratic([1]) with sgd(0.1) across workers(8, gradient: 1 GB) on ${HOSTS} using nccl for 1 steps`;
+    for (const [line, n] of [
+      [`allreduce 1 GB on placed(${HOSTS}, [0, 1, 2, 3]) using nccl`, 4],
+      [`allreduce 1 GB on ${HOSTS} across [[0, 1, 2], [4, 5, 6]] using nccl`, 3],
+      [training, 8],
+    ] as const) {
+      const { ms, lines } = await run(line, hosts(1, 800));
+      assertClose(ms, ringOfHosts(n), 0.01);
+      assert.deepEqual(lines, ['the network is read as 8 hosts with one GPU each']);
+    }
+  });
+
+  itLong('decide the warning on `transport`', async () => {
+    const on = (network: string, rows: Rows) =>
+      warningsOn(rows, `allreduce 1 MB on ${network} using nccl(transport: host)`);
+    assert.match(await on(HOSTS, ONE_SWITCH), /read as one node, which is a guess/);
+    assert.match(await on(withNodes(8), ONE_SWITCH), /all ranks are in one node/);
+    assert.equal(await on(withNodes(1), ONE_SWITCH), '');
+    assert.equal(await on(HOSTS, hosts(2, 400).slice(1)), '');
+    assert.equal(await on(`placed(${HOSTS}, [0, 1])`, hosts(2, 400)), '');
+  });
+
+  itLong('of a part stay its own', async () => {
+    const sizeWith = async (part: string, n: number): Promise<unknown> => {
+      const links = `for h in 0 ..< 2, g in 0 ..< ${n} { link hall[h][g] <-> core (bandwidth: 10 GB/s) }`;
+      const text = `topology halls { use ${part} as hall[2]  switch core  ${links} }
+        experiment e { allreduce 1 MB on halls using ring  let perNode = length(nodeOf(0, of: halls))  expect perNode == 8 }`;
+      const [experiment] = await planBeside({}, text);
+      return createReport(experiment, [...runExperiment(experiment, builtinCatalog)]).claims?.[0].passed;
+    };
+    assert.equal(await sizeWith('h100(2)', 16), true);
+    assert.equal(await sizeWith('torus(2, 4, bandwidth: 100 GB/s)', 8), true);
+  });
+});
+
+describe('the line on how a network was read', () => {
+  itLong('is absent if nothing was inferred', async () => {
+    assert.deepEqual((await nccl('h100(2)')).lines, []);
+    assert.deepEqual((await nccl('fatTree(4, bandwidth: 100 Gbps)')).lines, []);
+    assert.deepEqual((await run(`allreduce 1 GB on ${HOSTS} using ring`, ONE_SWITCH)).lines, []);
+  });
+
+  itLong('names a slow cable, whether or not switches are merged', async () => {
+    const cable = /the cable between leaf1 and spine1 has 5 GB\/s instead of 50 GB\/s/;
+    for (const [line, isMerged] of [
+      [`alltoall 1 GB on ${HOSTS} using direct`, true],
+      [`train quadratic([1]) with gossipSgd(0.1) across workers(8, gradient: 1 MB) on ${HOSTS} for 1 steps`, true],
+      ['alltoall 1 GB on fromFile("./t.csv", mergeSwitches: false) using direct', false],
+      [`alltoall 1 GB on ${HOSTS} using direct  routes spray`, false],
+    ] as const) {
+      const { lines, notes, isWarning } = await run(line, SLOW_UPLINK);
+      assert.match(String(lines), cable);
+      assert.equal(/optimistic; `routes ecmp`/.test(notes), isMerged, line);
+      assert.doesNotMatch(notes, /the algorithm knows/);
+      assert.ok(isWarning);
+    }
+  });
+
+  itLong('names a mistyped rank, which also gets a warning while typing', async () => {
+    const line = `allreduce 1 GB on ${GPUS} using ring`;
+    const rowsWith = (name: string): Rows => [...range(3).map((gpu) => `gpu${gpu},tor,80`), `${name},tor,8`];
+    for (const name of ['GPU3', 'gup3', 'gp3']) {
+      assert.match(await warningsOn(rowsWith(name), line), new RegExp(`\`${name}\` is read as a switch that leads`));
+      const { notes } = await run(line, rowsWith(name));
+      assert.equal(notes, `the network is read as 3 ranks; ${name} is a switch that leads nowhere`);
+    }
+    for (const name of ['login1', 'cpu0']) {
+      assert.equal(await warningsOn(rowsWith(name), line), '');
+      assert.equal((await run(line, rowsWith(name))).notes, '');
+    }
+  });
+
+  itLong('is not changed by a login host among the spines', async () => {
+    for (const rows of [hosts(1, 800), hosts(2, 400)]) {
+      const [plain, withLogin] = [await nccl(HOSTS, rows), await nccl(HOSTS, [...rows, 'login0,leaf0,1'])];
+      assert.deepEqual([withLogin.ms, withLogin.lines, withLogin.isWarning], [plain.ms, plain.lines, false]);
+    }
+  });
+
+  itLong('is printed once in a sweep', async () => {
+    async function linesOf(lines: string): Promise<readonly string[]> {
+      const [experiment] = await planBeside(filesOf(SERVERS), `experiment e { ${lines} }`);
+      const { notes = [] } = createReport(experiment, [...runExperiment(experiment, builtinCatalog)]);
+      return notes.filter((note) => note.includes('is read as'));
+    }
+    assert.deepEqual(await linesOf(`allreduce 1 MB on ${GPUS} using alg  vary alg = [ring, nccl]`), [
+      'the network is read as 2 nodes of 4 GPUs; switches with equal paths are merged; `routes ecmp` or `mergeSwitches: false` simulates each cable',
+    ]);
+    assert.deepEqual(await linesOf('allreduce 1 MB on switched(k, bandwidth: 1 GB/s) using nccl  vary k = [2, 3, 4]'), [
+      'the network is read as 1 node of 2 GPUs; that is a guess; for separate hosts, use `leafSpine` (with k = 2, and similarly elsewhere)',
+    ]);
+  });
+
+  it('is in the hover of a topology', async () => {
+    assert.match(await hover('topology p|od = switched(8, bandwidth: 100 Gbps)'), /1 node of 8 GPUs; that is a guess/);
+    assert.doesNotMatch(await hover('topology p|od = h100(2)'), /read as/);
+  });
+});
