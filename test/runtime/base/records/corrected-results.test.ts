@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { correctedWarnings } from '../../../../runtime/report/notes/corrected-warnings.ts';
 import { planned } from '../../../held-out/project.ts';
+import { planBeside } from '../../networks/files/plan-beside.ts';
 
 const SEARCH = 'with sgd(lr) for 9 steps\nsearch lr = 0.01 .. 1 log\nminimize loss within 9 runs';
 const WRITTEN = 'problem level {\nstate w = [0]\nloss = mean((w[0] - labels(blobs, batch: 4)) ^ 2)\n}';
@@ -38,4 +39,17 @@ describe('the warning on corrected results', () => {
       );
     });
   }
+
+  it('is given for `nccl` below one spine, and for `bruck` on a switch', async () => {
+    for (const [network, algorithm, isWarned] of [
+      ['leafSpine(2, 4, 1, bandwidth: 1 GB/s)', 'nccl', true],
+      ['leafSpine(2, 4, 2, bandwidth: 1 GB/s)', 'nccl', false],
+      ['leafSpine(2, 4, 1, bandwidth: 1 GB/s)', 'bruck', false],
+      ['switched(9, bandwidth: 1 GB/s)', 'bruck', true],
+      ['switched(9, bandwidth: 1 GB/s)', 'bruck(order: farFirst)', false],
+    ] as const) {
+      const [experiment] = await planBeside({}, `experiment e { allreduce 1 MB on ${network} using ${algorithm} }`);
+      assert.equal(correctedWarnings('0.12.0', { experiment }).length > 0, isWarned, `${algorithm} on ${network}`);
+    }
+  });
 });

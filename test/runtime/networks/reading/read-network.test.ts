@@ -88,15 +88,16 @@ describe('the nodes of a network', () => {
   });
 
   itLong('of a part stay its own', async () => {
-    const sizeWith = async (part: string, n: number): Promise<unknown> => {
+    for (const [part, n] of [
+      ['h100(2)', 16],
+      ['torus(2, 4, bandwidth: 100 GB/s)', 8],
+    ]) {
       const links = `for h in 0 ..< 2, g in 0 ..< ${n} { link hall[h][g] <-> core (bandwidth: 10 GB/s) }`;
-      const text = `topology halls { use ${part} as hall[2]  switch core  ${links} }
-        experiment e { allreduce 1 MB on halls using ring  let perNode = length(nodeOf(0, of: halls))  expect perNode == 8 }`;
-      const [experiment] = await planBeside({}, text);
-      return createReport(experiment, [...runExperiment(experiment, builtinCatalog)]).claims?.[0].passed;
-    };
-    assert.equal(await sizeWith('h100(2)', 16), true);
-    assert.equal(await sizeWith('torus(2, 4, bandwidth: 100 GB/s)', 8), true);
+      const halls = `topology halls { use ${part} as hall[2]  switch core  ${links} }`;
+      const timeOf = async (using: string): Promise<number> =>
+        (await run(`allreduce 256 MB on halls using ${using}`, [], halls)).ms;
+      assert.equal(await timeOf('hierarchical'), await timeOf('hierarchical(group: 8)'));
+    }
   });
 });
 
