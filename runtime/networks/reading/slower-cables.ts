@@ -21,9 +21,7 @@ export function slowerCables(network: Network): readonly SlowerCable[] {
   const { shape, from, to, bandwidth } = network;
   const levels = levelsOf(network);
   const dead = deadEnds(network);
-  const isNic = (links: Int32Array): boolean =>
-    links.length === 2 && links.filter((link) => to[link] < shape.nRanks).length === 1;
-  const hubOf = (vertex: number): number => (isNic(linksFrom(network, vertex)) ? ALL_NICS : vertex);
+  const hubOf = (vertex: number): number => (isNic(network, vertex) ? ALL_NICS : vertex);
   const ofSwitches = [...from.keys()].filter(
     (link) => from[link] >= shape.nRanks && !dead.has(from[link]) && !dead.has(to[link]),
   );
@@ -38,6 +36,12 @@ export function slowerCables(network: Network): readonly SlowerCable[] {
   return [...found.values()].sort(
     (a, b) => a.speed / a.usual - b.speed / b.usual || a.ends[0] - b.ends[0] || a.ends[1] - b.ends[1],
   );
+}
+
+/** Whether a switch has only two cables, one of them to a rank. */
+export function isNic(network: Network, vertex: number): boolean {
+  const links = linksFrom(network, vertex);
+  return links.length === 2 && links.filter((link) => network.to[link] < network.shape.nRanks).length === 1;
 }
 
 /** Per vertex: the number of links from the nearest rank. */

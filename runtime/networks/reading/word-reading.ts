@@ -5,8 +5,6 @@ import { descriptionNote, warningNote } from '../../base/notes/note.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import type { Reading } from './read-network.ts';
 
-export const READING_CODE = 'network/reading';
-
 const MERGED: Readonly<Record<Merging, string>> = {
   cables: 'parallel cables are merged',
   equalSwitches: 'switches with equal paths are merged',
@@ -36,7 +34,7 @@ export function noteOnReading(reading: Reading): Note | undefined {
   const findings = [nodes?.basis, nodes?.count === ranks.count, mistyped[0], slowCable?.ends, merges?.what].join();
   const data = { network, findings, ranks: ranks.count, ...(nodes && { nodes: nodes.count, isGuess }) };
   const text = [`the network is read as ${size}`, ...clauses].join('; ');
-  return (isWarning ? warningNote : descriptionNote)(READING_CODE, text, data);
+  return isWarning ? warningNote('network/reading', text, data) : descriptionNote('network/reading', text, data);
 }
 
 function wordNodes(nRanks: number, nNodes: number): string {

@@ -3,11 +3,10 @@ import type { Note } from '../../api/note.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { givenNotes, noteFields } from '../../base/notes/note.ts';
-import { READING_CODE } from '../../networks/reading/word-reading.ts';
 import type { Results } from '../results/results.ts';
 
 const readingOf = ({ structuredNotes }: SummaryRecord): Note | undefined =>
-  structuredNotes?.find(({ code }) => code === READING_CODE);
+  structuredNotes?.find(({ code }) => code === 'network/reading');
 
 /**
  * Only some algorithms read the nodes, so all runs on one network get its most complete line. Lines that then differ only

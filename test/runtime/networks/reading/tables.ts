@@ -1,7 +1,6 @@
 /** Tables of cables, and runs on them. */
 import assert from 'node:assert/strict';
 import { notesOf } from '../../../../runtime/base/notes/note.ts';
-import { READING_CODE } from '../../../../runtime/networks/reading/word-reading.ts';
 import { createExpansion } from '../../../../runtime/operations/expand.ts';
 import { createPointRunner } from '../../../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
@@ -52,7 +51,7 @@ export async function run(lines: string, rows: Rows = [], declarations = ''): Pr
   const { time, wallClock, timeLowerBound } = result.metrics;
   const seconds = Number(time ?? wallClock);
   assert.ok(seconds >= (timeLowerBound ?? 0));
-  const readings = notesOf(result).filter(({ code }) => code === READING_CODE);
+  const readings = notesOf(result).filter(({ code }) => code === 'network/reading');
   return {
     ms: Number((1e3 * seconds).toPrecision(4)),
     notes: (result.notes ?? []).join('\n'),
