@@ -12,6 +12,7 @@ import type { ElaboratedFile } from '../../semantics/elaborate-file.ts';
 import { docOf } from '../../semantics/names/doc-comment.ts';
 import { describeType } from '../../semantics/types.ts';
 import { tupleLineOf } from '../../syntax/unpacking.ts';
+import { describeReading } from './describe-reading.ts';
 import { describeShape } from './describe-shape.ts';
 
 const paragraphs = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join('\n\n');
@@ -57,7 +58,10 @@ export function describeDeclared(
   const kind = declaredKind(declaration);
   const known = file.declarations.get(declaration);
   const expr = known && known !== 'open' && known.expr?.op === 'kind' ? known.expr : undefined;
-  return kind && paragraphs(docs.describeKind(kind), expr && describeShape(expr, catalog));
+  return (
+    kind &&
+    paragraphs(docs.describeKind(kind), expr && describeShape(expr, catalog), expr && describeReading(expr, catalog))
+  );
 }
 
 export function describeTypeName(name: string): string | undefined {

@@ -161,6 +161,11 @@ describe('the line on how a network was read', () => {
 
   it('is in the hover of a topology', async () => {
     assert.match(await hover('topology p|od = switched(8, bandwidth: 100 Gbps)'), /1 node of 8 GPUs; that is a guess/);
+    const links = 'for i in 0 ..< 3 { link a[i] <-> s (bandwidth: 1 GB/s) }  link s <-> login (bandwidth: 1 MB/s)';
+    assert.match(
+      await hover(`topology p|od { node a[3]  switch s  switch login  ${links} }`),
+      /1 node of 3 GPUs; that is a guess; for separate hosts, use `leafSpine`\. No traffic passes `login`/,
+    );
     assert.doesNotMatch(await hover('topology p|od = h100(2)'), /read as/);
   });
 });
