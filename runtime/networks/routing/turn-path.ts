@@ -151,7 +151,7 @@ function walk(network: Network, { goal, into, hops, speeds }: PathsTo, taken: Wa
       if (speeds) keepFastest(links, network, speeds);
       if (vertex < shape.nRanks && hops[vertex] > 2 && links.length > 1) {
         keepFirstDimension(links, network, hops);
-        keepInsideNode(links, network, vertex);
+        keepInsideNode(links, network, hops, vertex);
       }
       ways = { links, next: vertex < shape.nRanks ? vertex : 0 };
       taken[vertex] = ways;
@@ -194,7 +194,7 @@ function keepFirstDimension(links: number[], network: Network, hops: Int32Array)
  * A message to another rail changes its rail in the node of its sender, as on the built-in machines. If some messages did
  * so at the receiver instead, the NICs would be unevenly loaded.
  */
-function keepInsideNode(links: number[], network: Network, rank: number): void {
+function keepInsideNode(links: number[], network: Network, hops: Int32Array, rank: number): void {
   const { shape, to } = network;
   const size = shape.groups?.size ?? 1;
   const isOfNode = (vertex: number): boolean =>
@@ -203,7 +203,23 @@ function keepInsideNode(links: number[], network: Network, rank: number): void {
     isOfNode(to[link]) || linksFrom(network, to[link]).every((next) => isOfNode(to[next]));
   const inside = size > 1 ? links.filter(isInside) : [];
   const leaveByNics = links.every((link) => inside.includes(link) || to[link] >= shape.nRanks);
-  if (inside.length > 0 && leaveByNics) links.splice(0, links.length, ...inside);
+  if (inside.length === 0 || !leaveByNics) return;
+  // Beside several listed NVSwitches, a path over the spines gets few turns, and needs no GPU to forward.
+  if (inside.length > 1 && hasPathOfSwitches(network, hops, rank)) return;
+  links.splice(0, links.length, ...inside);
+}
+
+/** Whether a shortest path from `rank` passes no other rank. */
+function hasPathOfSwitches(network: Network, hops: Int32Array, rank: number): boolean {
+  const reached = new Set([rank]);
+  for (const vertex of reached) {
+    if (hops[vertex] === 1) return true;
+    for (const link of linksFrom(network, vertex)) {
+      const next = network.to[link];
+      if (next >= network.shape.nRanks && hops[next] === hops[vertex] - 1) reached.add(next);
+    }
+  }
+  return false;
 }
 
 /** Removes the links with which the rest of the path is slower than with others. */
