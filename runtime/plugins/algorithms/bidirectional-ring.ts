@@ -11,6 +11,7 @@ import {
   ringSteps,
 } from '../../collectives/index.ts';
 import { defineOrderingAlgorithm } from '../../networks/index.ts';
+import { searchedOrder } from './nccl/rings.ts';
 
 export const bidirectionalRing = defineOrderingAlgorithm({
   name: 'bidirectionalRing',
@@ -22,8 +23,9 @@ export const bidirectionalRing = defineOrderingAlgorithm({
 \`ring\` and half of its bytes per link. This is the bandwidth bound on a ring network, and uses half of the links of a 2D torus. Two
 ranks only have one cable for both halves: \`L + S / B\` for large messages, one latency less than \`ring\`.
 
-The ranks are in the same order as for \`ring\`: a Hamiltonian cycle if the grid has one, else by rank number. On meshes with odd sides, both
-directions then share links. On a single switch, there is no advantage, because each rank has one cable for both directions.
+The ranks are in the same order as for \`ring\`: a Hamiltonian cycle if the grid has one, else from node to node. On other direct cables between up to 32
+ranks, it also tries the ring that \`ring(channels: 2)\` searches, which runs if it is faster, except with \`order: rank\`. That search is bounded, so it can miss a
+cycle. Without a cycle, as on meshes with odd sides, both directions share links. On a single switch, there is no advantage, because each rank has one cable for both directions.
 
 **Validated**: the time equals the formula on rings, tori, meshes with an even side and fully connected networks. On meshes of 16 and 64
 ranks at 1 GiB, it is half of the time of \`ring\` within 1 %, like \`ring_bi\` of the authors of TTO.`,
@@ -44,10 +46,12 @@ ranks at 1 GiB, it is half of the time of \`ring\` within 1 %, like \`ring_bi\` 
   params: { order: RING_ORDER_PARAM },
   examples: ['bidirectionalRing', 'bidirectionalRing(order: rank)'],
   byLinks: 'oneForm',
+  searchesRings: () => true,
   keepsNumbers: ({ order }) => order === 'rank',
   build: (network, { order }) => {
     const { nRanks } = network.shape;
-    const rankAt = ringOrder(network, order);
+    const searched = searchedOrder(network);
+    const rankAt = searched ? (place: number) => searched[place] : ringOrder(network, order);
     const circle: Ring = { length: nRanks, rankAt, firstChunk: 0, chunksPerPiece: 1, firstPiece: 0 };
     const back: Ring = { ...circle, rankAt: (place) => rankAt(nRanks - 1 - place), firstChunk: nRanks };
     const nSteps = ringSteps(nRanks);

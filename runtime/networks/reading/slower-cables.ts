@@ -1,0 +1,61 @@
+/** Finds the cables of switches that are slower than their peers, such as a port that has negotiated half its speed. */
+import type { Network } from '../../api/network.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { SIMILAR } from '../arrange/even-speeds.ts';
+import { medianOf } from '../arrange/nominal-speeds.ts';
+import { linksFrom } from '../build/links-from.ts';
+import { deadEnds } from './dead-ends.ts';
+
+export interface SlowerCable {
+  /** The lower vertex first. */
+  readonly ends: readonly [number, number];
+  /** B/s of this cable, and the median of its peers. */
+  readonly speed: number;
+  readonly usual: number;
+}
+
+const ALL_NICS = -1;
+
+/** The slowest first. Peers lead from one switch to the same level; all NICs count as one switch. */
+export function slowerCables(network: Network): readonly SlowerCable[] {
+  const { shape, from, to, bandwidth } = network;
+  const levels = levelsOf(network);
+  const dead = deadEnds(network);
+  const hubOf = (vertex: number): number => (isNic(network, vertex) ? ALL_NICS : vertex);
+  const ofSwitches = [...from.keys()].filter(
+    (link) => from[link] >= shape.nRanks && !dead.has(from[link]) && !dead.has(to[link]),
+  );
+  const found = new Map<string, SlowerCable>();
+  for (const peers of groupBy(ofSwitches, (link) => `${hubOf(from[link])} ${levels[to[link]]}`).values()) {
+    const usual = medianOf(bandwidth, peers);
+    for (const link of peers.filter((one) => SIMILAR * bandwidth[one] < usual)) {
+      const ends = [Math.min(from[link], to[link]), Math.max(from[link], to[link])] as const;
+      found.set(ends.join(), { ends, speed: bandwidth[link], usual });
+    }
+  }
+  return [...found.values()].sort(
+    (a, b) => a.speed / a.usual - b.speed / b.usual || a.ends[0] - b.ends[0] || a.ends[1] - b.ends[1],
+  );
+}
+
+/** Whether a switch has only two cables, one of them to a rank. */
+export function isNic(network: Network, vertex: number): boolean {
+  const links = linksFrom(network, vertex);
+  return links.length === 2 && links.filter((link) => network.to[link] < network.shape.nRanks).length === 1;
+}
+
+/** Per vertex: the number of links from the nearest rank. */
+function levelsOf(network: Network): Int32Array {
+  const { nRanks, nSwitches } = network.shape;
+  const levels = new Int32Array(nRanks + nSwitches).fill(-1).fill(0, 0, nRanks);
+  const queue = Array.from({ length: nRanks }, (_, rank) => rank);
+  for (const vertex of queue) {
+    for (const link of linksFrom(network, vertex)) {
+      const next = network.to[link];
+      if (levels[next] >= 0) continue;
+      levels[next] = levels[vertex] + 1;
+      queue.push(next);
+    }
+  }
+  return levels;
+}
