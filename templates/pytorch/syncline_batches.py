@@ -9,7 +9,6 @@ from typing import Any
 
 import torch
 from syncline_data import Batches, Data, UsageError, to_device
-from syncline_random import seed_all
 from syncline_torch.xorshift import Xorshift, seedWords
 
 
@@ -73,7 +72,7 @@ class RankBatches:
         seeds = {k: next(own) for k, own in self.seeds.items()}
         if self.takes_turns:
             for k, seed in seeds.items():
-                seed_all(seed)
+                self.source.samples.seed(seed)
                 self.source.next_items(k, seed)
         return seeds[self.rank]
 

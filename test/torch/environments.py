@@ -9,7 +9,7 @@ import tempfile
 from pathlib import Path
 from unittest import mock
 
-import syncline_inputs
+import syncline_objects
 import torch
 from syncline_gpus import PINNED, keep_assigned_device, visible_devices
 from syncline_random import RandomState, seed_all
@@ -55,11 +55,11 @@ def check_standard_library() -> None:
     with tempfile.TemporaryDirectory() as folder:
         link = Path(folder, "opt")
         link.symlink_to(os.path.dirname(os.__file__))
-        with mock.patch.object(sysconfig, "get_path", lambda _: str(link)), mock.patch("sys.addaudithook"):
-            inputs = importlib.util.module_from_spec(syncline_inputs.__spec__)
-            syncline_inputs.__spec__.loader.exec_module(inputs)
+        with mock.patch.object(sysconfig, "get_path", lambda _: str(link)):
+            objects = importlib.util.module_from_spec(syncline_objects.__spec__)
+            syncline_objects.__spec__.loader.exec_module(objects)
         paths = [tempfile.__file__, link / "tempfile.py", Path(folder, "model.py")]
-        assert [inputs.is_users(str(path)) for path in paths] == [False, False, True]
+        assert [objects.is_users(str(path)) for path in paths] == [False, False, True]
 
 
 def check_environments() -> None:

@@ -6,14 +6,14 @@ export const PRETRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     code: 'pretrain/model',
     severity: 'error',
     when: 'the workload of a `pretrain` line is not a language model.',
-    why: 'Only language models define the computation, memory and communication of their layers.',
+    why: 'Only language models define the computation, memory and communication of their layers. A model with `experts` but without `expertsInTotal` gets a warning, because the plan leaves out the weights of its experts.',
     fix: 'Use a model such as `llama3_8b`, or `transformer` with its sizes.',
   },
   {
     code: 'pretrain/accelerator',
     severity: 'error',
     when: 'a `pretrain` line does not specify a GPU type.',
-    why: 'Machines such as `h100(nodes: 4)` include their GPUs; other topologies only describe links.',
+    why: 'Machines such as `h100(nodes: 4)` include their GPUs; other topologies only describe links. It is a warning if one `accelerator` replaces the different GPUs of compared machines.',
     fix: 'Name a GPU in the parallel layout, as in `parallel(accelerator: h100)`; a quick fix does this.',
   },
   {
@@ -43,7 +43,7 @@ export const PRETRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     code: 'pretrain/sites',
     severity: 'error',
     when: 'the number of sites in a plan does not match the network between them, or does not divide the global batch size.',
-    why: 'Each site is a rank of that network, and computes an equal share of the batch.',
+    why: 'Each site is a rank of that network, and computes an equal share of the batch. An optimizer with a `period` but without `sites` gets a warning, because one site averages its gradients in every step.',
     fix: 'Write `sites: 2, between: 10 Gbps`, or a topology with a rank per site.',
   },
   {

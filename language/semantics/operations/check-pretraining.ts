@@ -5,11 +5,12 @@
 
 import type { Column } from '../../../runtime/api/plan.ts';
 import type { Pretrain } from '../../../runtime/api/pretraining.ts';
+import type { DividedStep } from '../../../runtime/workloads/pretraining/divided-step.ts';
 import * as ast from '../../generated/ast.ts';
 import type { Context } from '../context.ts';
 import { STEP_TIME, TOKEN_COUNT } from '../expectation.ts';
 import { checkAmount } from '../values/check-amount.ts';
-import { picksOf, type Varied } from '../values/picks.ts';
+import { type Pick, picksOf, type Varied } from '../values/picks.ts';
 import { checkEngine } from './check-networks.ts';
 import { checkSameLoss } from './check-same-loss.ts';
 import { type Placed, placed, reportFindings } from './findings-at-points.ts';
@@ -31,11 +32,36 @@ export function checkPretraining(
   }
   const steps = stepsAtPoints(operation, run, columns, context);
   checkParts(steps, varied, context);
+  checkComparedGpus(steps, varied, context);
   checkSameLoss(operation, run, steps, varied, columns, context);
   const line = operation.$container.statements.find(ast.isCalibrate);
   if (!line || !run.calibration) return;
   checkAmount({ node: line.time, expr: run.calibration.time }, STEP_TIME, varied, columns, context);
   checkParts(stepsAtPoints(line, run.calibration, columns, context), varied, context);
+}
+
+/** One `accelerator` replaces the GPUs of all machines, so that a comparison of them only compares their networks. */
+function checkComparedGpus({ parts, names, at }: Steps, varied: readonly Varied[], context: Context): void {
+  const picks = [...picksOf(varied, names)];
+  const stepsAt = (pick: Pick): readonly DividedStep[] => {
+    const { found } = at(pick);
+    const step = found && 'finding' in found ? found.step : found;
+    return step?.gpuOfMachine ? [step] : [];
+  };
+  const countOf = (nameOf: (step: DividedStep) => unknown): number => new Set(picks.flatMap(stepsAt).map(nameOf)).size;
+  let areMadeEqual: boolean | undefined;
+  reportFindings(varied, context, picks, (pick): readonly Placed[] => {
+    const [step] = stepsAt(pick);
+    if (!step || step.gpuOfMachine === step.accelerator.name) return [];
+    areMadeEqual ??= countOf(({ accelerator }) => accelerator.name) === 1 && countOf((one) => one.gpuOfMachine) > 1;
+    if (!areMadeEqual) return [];
+    const { accelerator, gpuOfMachine } = step;
+    const message = `\`accelerator\` replaces the \`${gpuOfMachine}\` of this machine, so the compared machines all have the GPU \`${accelerator.name}\``;
+    const hint =
+      'remove it, or vary both: `vary (cluster, gpu) = [(a100(2), a100(price: 1)), (h100(2), h100(price: 2))]`';
+    const finding = { code: 'pretrain/accelerator', severity: 'warning', message, hint, param: 'accelerator' } as const;
+    return [placed(finding, parts.division, pick, context)];
+  });
 }
 
 /** Whether model, division and network fit each other. */

@@ -70,7 +70,9 @@ export function createPointStore(
         const entry = stored.find(family, key) ?? findInterrupted(key);
         if (!entry) return undefined;
         const { inputs, ...found } = entry as PointResult & { readonly inputs?: readonly TorchInputs[] };
-        if (!lacksCourse(found, spec) && !lacksWeights(found, spec) && areUnchanged(spec, inputs)) {
+        // An interrupted command keeps its finished points, also if an earlier version has not checked them.
+        const isLacking = lacksCourse(found, spec) || (!resume?.isContinued && lacksCheck(found, spec));
+        if (!isLacking && !lacksWeights(found, spec) && areUnchanged(spec, inputs)) {
           if (inputs) logInputs(spec, inputs);
           return resume?.isContinued ? asReused(found) : found;
         }
@@ -120,6 +122,9 @@ const lacksCourse = (known: PointResult, spec: RunSpec): boolean =>
     ? !wantsSparseCourse(spec.course, known.kept.hasCostlySamples)
     : !known.kept?.course && !known.kept?.pipeline);
 
+const lacksCheck = (known: PointResult, spec: RunSpec): boolean =>
+  'checksMetrics' in spec && known.ok && !known.checkNotes;
+
 function lacksWeights(known: PointResult, spec: RunSpec): boolean {
   const files = known.ok && known.isVolatile ? modelsOf(spec).map(({ uri }) => fileURLToPath(uri)) : [];
   return known.ok && files.length > 0 && !hasSavedWeights(known, files);
@@ -147,4 +152,5 @@ const isKind = (part: unknown): part is { readonly kind: string } =>
   typeof part === 'object' && part !== null && 'kind' in part;
 
 /** The id does not include the labels of kinds, which built-in kinds cannot read. Those of plugins can. */
-const idWithLabels = (spec: RunSpec): string => sha256(JSON.stringify({ ...spec, course: undefined }));
+const idWithLabels = (spec: RunSpec): string =>
+  sha256(JSON.stringify({ ...spec, course: undefined, checksMetrics: undefined }));

@@ -13,14 +13,13 @@ import importlib.util
 import os
 import platform
 import sys
-import sysconfig
 import threading
 from collections.abc import Iterator, Mapping
 from typing import Any
 
 import torch
 from syncline_data import Samples, tensors_in
-from syncline_random import seed_all
+from syncline_objects import is_users
 from syncline_state import is_plain
 from torch.utils import data as torch_data
 
@@ -35,29 +34,6 @@ HASHED_SAMPLES = 1024
 HASHED_STREAM_SAMPLES = 64
 MISSING = "missing"
 FILE = "the file "
-HERE = os.path.dirname(os.path.abspath(__file__))
-SYSTEM = ("/proc/", "/sys/", "/dev/", "/etc/", "/usr/lib/", "/usr/share/")
-
-
-def real_path(path: str) -> str:
-    """One spelling of a path: Homebrew reaches Python through links, and Windows has both `Lib` and `lib`."""
-    return os.path.normcase(os.path.realpath(path))
-
-
-STANDARD_LIBRARY = tuple(
-    os.path.join(real_path(folder), "") for folder in (sysconfig.get_path("stdlib"), os.path.dirname(os.__file__))
-)
-
-
-def is_standard(path: str) -> bool:
-    # Environments of Nix and Spack are folders of links to single files, so the file's own link is not followed.
-    return os.path.join(real_path(os.path.dirname(path)), "").startswith(STANDARD_LIBRARY)
-
-
-def is_users(path: str) -> bool:
-    is_ours = path.startswith((os.path.join(HERE, "syncline_"), os.path.join(HERE, "torch-server")))
-    is_installed = "site-packages" in path or "dist-packages" in path or "torchinductor_" in path
-    return not (is_ours or is_installed or path.startswith(SYSTEM) or is_standard(path))
 
 
 class ReadFiles:
@@ -171,6 +147,6 @@ def hash_of_samples(samples: Samples) -> str:
         return hash_of_tensors(whole)
     size = HASHED_STREAM_SAMPLES if samples.size is None else samples.size
     count = min(size, HASHED_STREAM_SAMPLES if samples.is_stream else HASHED_SAMPLES)
-    seed_all(0)
+    samples.seed(0)
     batches = samples.fixed_batches(1, [k * size // count for k in range(count)])
     return hashlib.sha256(str([size, *(hash_of_tensors(batch) for batch, _ in batches)]).encode()).hexdigest()[:32]

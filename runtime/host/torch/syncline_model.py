@@ -5,7 +5,6 @@ from __future__ import annotations
 import codecs
 import contextlib
 import inspect
-import math
 import os
 import sys
 import types
@@ -13,8 +12,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 import torch
-from syncline_data import Batches, Data, Samples, UsageError, arguments_for, to_device
-from syncline_loss import Loss
+from syncline_data import Batches, Data, Samples, UsageError, arguments_for, mark_default_batch_sizes, to_device
+from syncline_loss import Loss, Weighted, means_of
 from syncline_random import RandomState, seed_all, seed_later_backends
 from torch import nn
 
@@ -36,6 +35,7 @@ class ModelFile:
         if code.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
             raise UsageError("the file is encoded as UTF-16, which Python cannot read", "save it as UTF-8")
         seed_later_backends()
+        mark_default_batch_sizes()
         seed_all(0, device_seed)
         exec(compile(code, path, "exec", dont_inherit=True), vars(self.module))
         self.check_functions()
@@ -91,6 +91,7 @@ class UserModel:
         self.loss = file.loss
         self.device = device
         self.keeps_modes = getattr(file.module, "keep_modes", None) is True
+        data.generators.restore()
         self.module = file.create_module(arguments, seed)
         # Parents precede their children, and a shared layer follows each of its parents.
         self.initial_modes = [(one, one.training) for _, one in self.module.named_modules(remove_duplicate=False)]
@@ -158,11 +159,8 @@ class UserModel:
         """The same batches in every call. They have the size of the micro-batches of `training`."""
         part = 0 if samples is self.data.train else 1 if samples is self.data.test else 2
         # One random stream can serve for training, testing and validation.
-        seed_all(part if samples.is_stream else 0)
-        size = training.size
-        if size == 0 and training.accumulation > 1:
-            size = math.ceil(len(self.data.train.source) / training.accumulation)
-        batches = samples.fixed_batches(size, chosen, training.workers, worker)
+        samples.seed(part if samples.is_stream else 0)
+        batches = samples.fixed_batches(training.evaluated_size(), chosen, training.workers, worker)
         return ((self.on_device(batch), count) for batch, count in batches)
 
     def evaluate(self, batches: Iterable[tuple[Any, int]]) -> dict[str, float]:
@@ -171,14 +169,16 @@ class UserModel:
 
     def metrics(self, batches: Iterable[tuple[Any, int]]) -> dict[str, float]:
         """For use inside `evaluating`."""
+        return means_of(self.metrics_of_each(batches))
 
+    def metrics_of_each(self, batches: Iterable[tuple[Any, int]]) -> list[Weighted]:
         def in_eval_mode() -> Iterator[tuple[Any, int]]:
             for batch in batches:
                 if self.module.training:  # the user's `metrics` may end with `model.train()`
                     self.module.eval()
                 yield batch
 
-        return self.loss.evaluate(self.module, in_eval_mode())
+        return self.loss.evaluate_each(self.module, in_eval_mode())
 
     def evaluate_gradient(self, batches: Iterable[tuple[Any, int]]) -> float:
         """The loss that `evaluate` reports. Its gradient is left in the parameters."""

@@ -1,4 +1,4 @@
-"""Seeds and restores the global random generators of all devices. Exported training scripts include this code."""
+"""Seeds and restores the random generators of all devices and of a file. Exported training scripts include this code."""
 
 from __future__ import annotations
 
@@ -6,9 +6,14 @@ import contextlib
 import functools
 import random
 import sys
+from collections.abc import Sequence
 from typing import Any
 
 import torch
+from syncline_objects import ATOMS, objects_of
+
+# Longer containers are taken for data, and are not searched for generators.
+MAX_SEARCHED_ITEMS = 10_000
 
 
 def seed_all(seed: int, device_seed: int | None = None) -> None:
@@ -80,3 +85,63 @@ class RandomState:
             backend.set_rng_state(state, index)
         for backend, call in self.queued_seeds:
             backend._lazy_call(call, seed=True)
+
+
+class OwnGenerators:
+    """The generators that a file or its data hold, such as `self.rng = np.random.default_rng(0)` of a data set.
+
+    They are seeded for each batch, like the global ones. Otherwise a batch would depend on earlier runs and
+    evaluations, and a checkpoint would have to store them.
+    """
+
+    def __init__(self, roots: Sequence[Any]) -> None:
+        def is_followed(value: Any) -> bool:
+            is_long = type(value) in (list, tuple, dict) and len(value) > MAX_SEARCHED_ITEMS
+            return type(value) not in ATOMS and not is_long
+
+        kinds: list[type] = [random.Random, torch.Generator]
+        # `from random import choice` leads to a global generator.
+        shared = [vars(random)["_inst"], torch.default_generator]
+        if numpy := sys.modules.get("numpy"):
+            kinds += [numpy.random.Generator, numpy.random.RandomState]
+            shared.append(numpy.random.mtrand._rand)
+        objects = objects_of(roots, is_followed, (torch.Tensor,))
+        self.found = [one for one in objects if type(one) in kinds and one not in shared]
+        self.states = [state_of(one) for one in self.found]
+        # The seeds that the user has written still matter, and two equal generators stay equal.
+        self.offsets = [draw_offset(one) for one in self.found]
+        self.restore()
+
+    def restore(self) -> None:
+        """To the states after `data()`."""
+        for generator, state in zip(self.found, self.states):
+            set_state(generator, state)
+
+    def seed(self, seed: int) -> None:
+        for generator, offset in zip(self.found, self.offsets):
+            own = (seed + offset) % 2**32
+            if isinstance(generator, torch.Generator):
+                generator.manual_seed(own)
+            elif hasattr(generator, "bit_generator"):
+                set_state(generator, type(generator.bit_generator)(own).state)
+            else:
+                generator.seed(own)
+
+
+def state_of(generator: Any) -> Any:
+    if hasattr(generator, "bit_generator"):
+        return generator.bit_generator.state
+    return generator.getstate() if isinstance(generator, random.Random) else generator.get_state()
+
+
+def set_state(generator: Any, state: Any) -> None:
+    if hasattr(generator, "bit_generator"):
+        generator.bit_generator.state = state
+    else:
+        (generator.setstate if isinstance(generator, random.Random) else generator.set_state)(state)
+
+
+def draw_offset(generator: Any) -> int:
+    if isinstance(generator, torch.Generator):
+        return int(torch.randint(2**31, (), generator=generator, device=generator.device))
+    return int(generator.random() * 2**31)

@@ -7,7 +7,6 @@ if one of them has changed after all, the file must be imported again.
 
 from __future__ import annotations
 
-import builtins
 import collections
 import contextlib
 import gc
@@ -20,50 +19,18 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any
 
 import torch
-from syncline_inputs import is_users
+from syncline_objects import ATOMS, objects_of
 from syncline_state import checksums, is_plain
 from torch import Tensor, nn
 
 # A module has its layers, parameters and hooks in such containers.
 CONTAINERS = (dict, collections.OrderedDict, list, set, collections.deque)
-ATOMS = frozenset((str, bytes, int, float, bool, type(None)))
-CODE = (types.FunctionType, type, types.ModuleType, types.FrameType)
-
-
-def is_foreign(value: Any) -> bool:
-    """Whether an object is code of a library, from which every object of the process could be reached."""
-    if isinstance(value, types.FunctionType):
-        path = value.__globals__.get("__file__")
-    elif isinstance(value, type):
-        path = getattr(sys.modules.get(value.__module__), "__dict__", {}).get("__file__")
-    elif isinstance(value, types.ModuleType):
-        path = vars(value).get("__file__")
-    else:
-        return isinstance(value, types.FrameType)
-    return not (isinstance(path, str) and is_users(path))
-
-
-def objects_of(user: types.ModuleType, is_followed: Callable[[Any], bool]) -> Iterator[Any]:
-    """What the file's variables, closures, caches and own imports lead to, without the parts of modules and tensors."""
-    seen = {id(vars(builtins))}
-    level: list[Any] = [vars(user)]
-    while level:
-        opened = []
-        for value in level:
-            if id(value) in seen:
-                continue
-            seen.add(id(value))
-            # `isinstance` would ask the object for its class, which runs the code of a lazy proxy.
-            kind = type(value)
-            if not issubclass(kind, (nn.Module, Tensor)) and not (issubclass(kind, CODE) and is_foreign(value)):
-                opened.append(value)
-            yield value
-        level = list(filter(is_followed, gc.get_referents(*opened)))
+STATEFUL = (nn.Module, Tensor)
 
 
 def reachable_from(user: types.ModuleType) -> list[Any]:
     """The outermost modules and the tensors of the file."""
-    return [value for value in objects_of(user, gc.is_tracked) if issubclass(type(value), (nn.Module, Tensor))]
+    return [value for value in objects_of([vars(user)], gc.is_tracked, STATEFUL) if issubclass(type(value), STATEFUL)]
 
 
 def fingerprint_of(value: Any) -> Any:
@@ -85,19 +52,14 @@ def fingerprint_of(value: Any) -> Any:
     return None
 
 
-def watch_variables(user: types.ModuleType) -> Callable[[], bool]:
-    """Returns a test of whether an array, a list or a generator that the file has now has changed since."""
+def variables_of(user: types.ModuleType) -> Iterator[Any]:
     # The garbage collector tracks neither NumPy arrays nor the tuples and dictionaries that hold only these.
-    objects = objects_of(user, lambda value: type(value) not in ATOMS)
+    return objects_of([vars(user)], lambda value: type(value) not in ATOMS, STATEFUL)
+
+
+def watch_changes(objects: Iterable[Any]) -> Callable[[], bool]:
+    """Returns a test of whether an array, a list or a generator among these objects has changed since."""
     watched = [(value, mark) for value in objects if (mark := fingerprint_of(value)) is not None]
-    return lambda: any(fingerprint_of(value) != mark for value, mark in watched)
-
-
-def watch_generators(user: types.ModuleType) -> Callable[[], bool]:
-    """Returns a test of whether a generator among the file's own variables has been drawn from since."""
-    numpy = sys.modules.get("numpy")
-    kinds = (random.Random, torch.Generator, *((numpy.random.Generator, numpy.random.RandomState) if numpy else ()))
-    watched = [(value, fingerprint_of(value)) for value in list(vars(user).values()) if type(value) in kinds]
     return lambda: any(fingerprint_of(value) != mark for value, mark in watched)
 
 

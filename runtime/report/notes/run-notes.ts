@@ -12,6 +12,7 @@ import { createNoteScope } from './note-scope.ts';
 type Runs = readonly SummaryRecord[];
 
 const isMeasured = ({ data }: Note): boolean => typeof data?.severity === 'number';
+const subjectOf = (note: Note): string => (isMeasured(note) ? note.code : String(note.data?.ofModel ?? note.text));
 const hasNote = ({ notes = [] }: SummaryRecord, { text }: Note): boolean => notes.includes(text);
 
 export function notesOfRuns(results: Results): readonly NoteOrText[] {
@@ -20,10 +21,11 @@ export function notesOfRuns(results: Results): readonly NoteOrText[] {
     ([note]) => (typeof note === 'string' ? readPlainNote(note) : note),
   );
   const scopeOf = createNoteScope(runs, results);
-  return [...groupBy(distinct, (note) => (isMeasured(note) ? note.code : note.text)).values()].map((alike) => {
+  return [...groupBy(distinct, subjectOf).values()].map((alike) => {
     const [note] = alike;
     if (isMeasured(note)) return mostSevere(alike, runs, results);
     if (note.code === DATA_CODE) return withAxisOfData(note, runs, results);
+    if (note.data?.ofModel) return withCheckedRun(alike, runs, results);
     const text = note.text + scopeOf(note.text);
     return note.code === PLAIN_TEXT ? text : { ...note, text };
   });
@@ -41,6 +43,16 @@ function mostSevere(alike: readonly Note[], runs: Runs, { grid, describePoint }:
   const texts = new Set(alike.map(textOfNote));
   const count = runs.filter(({ notes = [] }) => notes.some((other) => texts.has(other))).length;
   return { ...note, text: `${place}${note.text}${count > 1 ? ` (the most affected of ${count} such runs)` : ''}` };
+}
+
+/** One run checks the metrics of a model, but its finding holds for the others too. */
+function withCheckedRun(alike: readonly Note[], runs: Runs, { grid, describePoint }: Results): Note {
+  const [note] = alike;
+  const names = new Set(grid.axes.map(({ name }) => name));
+  if (names.size === 0) return note;
+  const [first, ...others] = new Set(runs.flatMap((run) => (alike.some((one) => hasNote(run, one)) ? run.point : [])));
+  const more = others.length > 0 ? `, and at ${others.length} more ${others.length === 1 ? 'point' : 'points'}` : '';
+  return { ...note, text: `${note.text} (checked with ${describePoint(first, names)}${more})` };
 }
 
 /** If an axis selects the data set, the note names its value of that axis. */

@@ -27,6 +27,7 @@ class Setup(NamedTuple):
     broadcast: bool = True  # whether all ranks start from the weights of rank 0
     seed: int = 0
     maxNorm: float | None = None  # clips each gradient of a worker
+    weightDecay: str = ""  # the argument beside the learning rate that `weight_decay` sets, if its name does not tell
 
 
 class Kind:

@@ -58,10 +58,10 @@ class MethodOptimizer(torch.optim.Optimizer):
         module: nn.Module | None = None,
         **options: Any,
     ) -> None:
-        for name in options.keys() - GROUP_OPTIONS.keys():
-            raise TypeError(f"the optimizer has no argument `{name}`; change the method's arguments in `setup`")
         settings = self.setup() if seed is None else self.setup()._replace(seed=seed)
         self._options = GroupOptions(settings)
+        for name in options.keys() - GROUP_OPTIONS.keys() - self._options.ownNames.keys():
+            raise TypeError(f"the optimizer has no argument `{name}`; change the method's arguments in `setup`")
         if isinstance(model, nn.Module):
             module = model
             model = model.parameters()

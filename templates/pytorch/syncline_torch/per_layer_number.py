@@ -24,7 +24,10 @@ class PerLayerNumber(PerLayer):
         worker = self.worker
         if worker.layer is None and not (isinstance(other, Tensor) and other.dim()):
             others = other.values if isinstance(other, PerLayer) else [other] * len(self.values)
-            return self.of(self.name, list(map(operation, self.values, others)), worker)
+            otherFallback = other.fallback if isinstance(other, PerLayer) else other
+            hasFallback = self.fallback is not None and otherFallback is not None
+            fallback = operation(self.fallback, otherFallback) if hasFallback else None
+            return self.of(self.name, list(map(operation, self.values, others)), worker, fallback)
         if worker.layer is None and other.shape[-2:] == worker.x.shape and not isCompressed(other):
             parts = other.split([layer.rows * layer.columns for layer in worker.layers], dim=-2)
             return torch.cat(list(map(operation, self.values, parts)), dim=-2)

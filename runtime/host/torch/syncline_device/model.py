@@ -8,7 +8,6 @@ from collections.abc import Iterable
 from typing import Any
 
 from syncline_data import tensors_in
-from syncline_random import seed_all
 from syncline_run import Run
 from syncline_source import Source, identity_of, vector_type
 from torch import Tensor
@@ -85,7 +84,7 @@ class DeviceModel(Run):
         """What the checkpoints of Syncline 0.5 have instead of their inputs, so its definition must not change."""
         source = self.source
         code = source.file.describe(source.arguments)["model"]["hash"]
-        seed_all(0)
+        source.data.train.seed(0)
         samples = tensors_in(self.model.example(source.spaced(COMPARED)))
         return identity_of(code, [*samples, *self.model.module.parameters()])
 

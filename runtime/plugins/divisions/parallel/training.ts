@@ -3,7 +3,7 @@ import type { Params, ValuesOf } from '../../../api/descriptor.ts';
 import type { KindValue } from '../../../api/expr.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type { BetweenSites, Interruptions, TrainingChoices } from '../../../api/pretraining.ts';
-import { type UnusedArguments, unusedIf } from '../../../api/usage.ts';
+import { type OmittedArguments, type UnusedArguments, unusedIf } from '../../../api/usage.ts';
 
 const added = { optional: true, isAdded: true } as const;
 
@@ -161,6 +161,17 @@ export function checkTraining(values: Values & { readonly batch: number }): read
     ofSites('sites', `\`between\` has ${nRanks} ranks for ${sites} sites`, { hint: 'remove `sites`' });
   if (batch % sites !== 0) ofSites('batch', `a global batch size of ${batch} is not divisible by ${sites} sites`);
   return found;
+}
+
+export function omittedSites(values: Values): OmittedArguments | undefined {
+  const { optimizer } = values;
+  if (sitesOf(values) > 1 || !(Number(optimizer?.values.period) > 1)) return undefined;
+  return {
+    names: ['sites', 'between'],
+    code: 'pretrain/sites',
+    message: `without \`sites\`, the \`period\` of \`${optimizer?.descriptor.name}\` has no effect: all GPUs are one site, and average their gradients in every step`,
+    hint: 'add `sites: 2, between: 10 Gbps`, and describe one site after `on`; `sites: 1` confirms a single site',
+  };
 }
 
 export function unusedInTraining(values: Values): readonly UnusedArguments[] {

@@ -1,0 +1,196 @@
+"""Checks at the final weights whether the parts on which metrics are evaluated stand for the whole.
+
+A reported metric is a mean over batches, and over only some of the samples. Both are tested by evaluating it again in
+another way. Exported training scripts include this code.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import itertools
+import math
+import random
+from collections.abc import Sequence
+from typing import Any
+
+import torch
+from syncline_data import EVALUATED_SAMPLES, Batches, Samples
+from syncline_loss import Weighted, means_of
+from syncline_model import UserModel
+
+# The samples of one evaluation, whatever the budget is.
+FEWEST_RECHECKED, MOST_RECHECKED = 64, 1000
+# A difference counts from this many standard errors. Losses have heavy tails, and few batches estimate the error.
+STANDARD_ERRORS = 5
+# The number of batches that an evaluation needs for an estimate of its error.
+FEWEST_BATCHES = 8
+# Smaller relative differences do not count: between batch sizes, and between samples.
+BATCH_TOLERANCE, SAMPLE_TOLERANCE = 1e-3, 0.02
+LOSS_ADVICE = "return a mean, and if it is not over samples, let `loss_weight(batch)` return its denominator"
+METRIC_ADVICE = (
+    "let `metrics` return means, such as the shares of true positives and of errors, and combine them in the "
+    "experiment, as in `let score = 2 * testHits / (2 * testHits + testErrors)`"
+)
+
+
+class Rounding(torch.overrides.TorchFunctionMode):
+    """Finds the coarsest floating-point type of a computation. Under autocast, the weights do not tell it."""
+
+    def __init__(self) -> None:
+        self.eps = 0.0
+
+    def __torch_function__(self, func: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
+        result = func(*args, **(kwargs or {}))
+        if torch.is_tensor(result) and result.is_floating_point():
+            self.eps = max(self.eps, torch.finfo(result.dtype).eps)
+        return result
+
+
+def squared_error(batches: Sequence[Weighted], name: str) -> float:
+    """Of the mean of a metric, if its batches are independent."""
+    mean = means_of(batches)[name]
+    pairs = [batch[name] for batch in batches if name in batch and batch[name][1]]
+    if len(pairs) < FEWEST_BATCHES:
+        return math.inf
+    total = sum(weight for _, weight in pairs)
+    return sum(((value - mean) * weight / total) ** 2 for value, weight in pairs) * len(pairs) / (len(pairs) - 1)
+
+
+def differs(a: float, b: float, tolerance: float, squared_noise: float = 0.0) -> bool:
+    return abs(a - b) > max(tolerance * max(abs(a), abs(b), 0.01), STANDARD_ERRORS * math.sqrt(squared_noise))
+
+
+class Recheck:
+    """`budget` is the number of samples that all evaluations together should have."""
+
+    def __init__(self, model: UserModel, training: Batches, measured: int, budget: int) -> None:
+        self.model = model
+        self.data = model.data
+        self.size = training.evaluated_size()
+        self.workers = training.workers
+        self.measured = measured
+        self.has_metrics = callable(getattr(model.loss.module, "metrics", None))
+        self.count = min(max(budget // (6 if self.has_metrics else 4), FEWEST_RECHECKED), MOST_RECHECKED)
+        self.random = random.Random(0)
+
+    def findings(self) -> list[tuple[str, str]]:
+        """Each has its kind, `batches`, `samples` or `stream`, and a sentence."""
+        found = []
+        with self.model.evaluating():
+            for check in (self.check_batches, self.check_training_samples, self.check_test_stream):
+                # A model can fail on batches or samples that its run has never seen. That must not cost the run.
+                with contextlib.suppress(Exception):
+                    found += check()
+        return found
+
+    def evaluate(self, samples: Samples, size: int, chosen: Sequence[int], seed: int = 0) -> list[Weighted]:
+        samples.seed(seed)
+        batches = samples.fixed_batches(size, chosen, self.workers)
+        return self.model.metrics_of_each((self.model.on_device(batch), count) for batch, count in batches)
+
+    def n_reported(self, samples: Samples) -> int:
+        """The number of samples behind a reported metric."""
+        if samples.size is None:
+            return self.measured or EVALUATED_SAMPLES
+        return min(samples.size, self.measured or samples.size) if samples is self.data.train else samples.size
+
+    def reported(self, samples: Samples) -> list[int]:
+        count = self.n_reported(samples)
+        return [k * (samples.size or count) // count for k in range(count)]
+
+    def check_batches(self) -> list[tuple[str, str]]:
+        """A metric such as F1 can be a mean on training samples that are all right, and still none on test samples."""
+        found: dict[str, str] = {}
+        for samples in (self.data.test, self.data.train):
+            # A single batch gives the right value of any metric.
+            if 0 < self.size < self.n_reported(samples):
+                found = {**self.dependent_metrics(samples), **found}
+                if not self.has_metrics:
+                    break
+        return [("batches", text) for text in found.values()]
+
+    def dependent_metrics(self, samples: Samples) -> dict[str, str]:
+        """Evaluates consecutive reported samples, because a metric of sorted samples can be a mean of shuffled ones."""
+        size = min(self.size, self.count // 2)
+        reported = self.reported(samples)
+        pairs = [reported[first : first + 2 * size] for first in range(0, len(reported), 2 * size)]
+        some = self.random.sample(pairs, min(len(pairs), -(-self.count // (2 * size))))
+        chosen = [i for pair in sorted(some) for i in pair]
+        small, large = (self.evaluate(samples, one, chosen) for one in (size, 2 * size))
+        a, b = means_of(small), means_of(large)
+        names = [name for name in a if differs(a[name], b.get(name, math.nan), BATCH_TOLERANCE)]
+        if not names:
+            return {}
+        # Dropout, augmentation and sampling make a value random. Another seed shows by how much.
+        with Rounding() as rounding:
+            again = self.evaluate(samples, size, chosen[: 2 * FEWEST_BATCHES * size], seed=1)
+        part = "training" if samples is self.data.train else "test"
+        found = {}
+        for name in names:
+            changes = [one[name][0] - other[name][0] for one, other in zip(small, again) if name in one and name in other]
+            noise = sum(change**2 for change in changes) / len(changes) / len(small)
+            if differs(a[name], b[name], max(BATCH_TOLERANCE, 4 * rounding.eps), noise):
+                found[name] = (
+                    f"`{name}` is no mean over samples, so its reported value depends on `batch`: the same {part} "
+                    f"samples give {a[name]:.4g} in batches of {size}, and {b[name]:.4g} in batches of {2 * size}; "
+                    + (LOSS_ADVICE if name == "loss" else METRIC_ADVICE)
+                )
+        return found
+
+    def check_training_samples(self) -> list[tuple[str, str]]:
+        train = self.data.train
+        count = self.n_reported(train)
+        if train.is_function or count == train.size:
+            return []
+        if train.is_stream:
+            difference = self.difference_in_stream(train)
+            advice = "shuffle the stream, or raise `measured`"
+        else:
+            measured = self.reported(train)
+            taken = set(measured)
+            drawn = self.random.sample(range(len(train.source)), min(len(train.source), count + self.count))
+            others = [i for i in drawn if i not in taken]
+            # Both parts are shuffled, so that their batches are alike and independent.
+            self.random.shuffle(measured)
+            difference = self.difference((train, measured), (train, others))
+            advice = "write `measured: 0` to use all samples, or shuffle them in `data()`"
+        text = f"the {count:,} training samples on which metrics are measured are not representative"
+        return [("samples", f"{text}: {difference}; {advice}")] if difference else []
+
+    def check_test_stream(self) -> list[tuple[str, str]]:
+        test = self.data.test
+        if test.size is not None:
+            return []
+        count = self.n_reported(test)
+        text = f"test metrics use only the first {count:,} samples of the test stream"
+        if test.is_function:
+            return [("stream", f"{text}; `measured` sets this number")]
+        if not self.following(test, 1).size:
+            return []
+        advice = "give the stream a `__len__` to use all of it, or raise `measured`"
+        if difference := self.difference_in_stream(test):
+            return [("samples", f"{text}, which are not representative: {difference}; {advice}")]
+        return [("stream", f"{text}; {advice}")]
+
+    def following(self, stream: Samples, count: int) -> Samples:
+        """The samples of an `IterableDataset` after the reported ones."""
+        stream.seed(0)
+        first = self.n_reported(stream)
+        return Samples(list(itertools.islice(stream.source, first, first + count)), stream.collate, stream.generators)
+
+    def difference_in_stream(self, stream: Samples) -> str | None:
+        later = self.following(stream, self.count)
+        return self.difference((stream, range(self.n_reported(stream))), (later, range(len(later.source))))
+
+    def difference(self, *parts: tuple[Samples, Sequence[int]]) -> str | None:
+        """Describes a metric that differs between the reported samples and others, by more than chance."""
+        fewest = min(self.count, *(len(chosen) for _, chosen in parts))
+        size = max(1, min(self.size or fewest, fewest // (2 * FEWEST_BATCHES)))
+        own, others = (self.evaluate(samples, size, chosen[: self.count]) for samples, chosen in parts)
+        a, b = means_of(own), means_of(others)
+        for name in a:
+            if name in b and differs(
+                a[name], b[name], SAMPLE_TOLERANCE, squared_error(own, name) + squared_error(others, name)
+            ):
+                return f"`{name}` is {a[name]:.3g} on them, and {b[name]:.3g} on other samples"
+        return None

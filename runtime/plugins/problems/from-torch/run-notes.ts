@@ -1,0 +1,36 @@
+/** What only a run of a PyTorch model can tell its user. */
+import type { Note } from '../../../api/note.ts';
+import type { TorchCalls, TorchModel } from '../../../api/torch.ts';
+import { descriptionNote, warningNote } from '../../../base/index.ts';
+
+const warningsOf = ({ warnings = [], advice }: TorchModel): readonly string[] =>
+  [...warnings, ...(advice?.warnings ?? [])].map(([message, hint]) => `${message}; ${hint}`);
+
+/** The checker has already shown the warnings for the default arguments of `model()` and `data()`. */
+export function notesOnArguments(model: TorchModel, withDefaults: TorchModel): readonly Note[] {
+  const shown = warningsOf(withDefaults);
+  return warningsOf(model).flatMap((text) => (shown.includes(text) ? [] : warningNote('torch/arguments', text)));
+}
+
+export function notesOnLabels({ advice }: TorchModel): readonly Note[] {
+  const text =
+    'the second item of each sample was taken for its label, but the loss does not predict it; to choose the item, return each sample as a dictionary with the key `label`';
+  return advice?.isLabelInDoubt ? [warningNote('torch/labels', text)] : [];
+}
+
+/** A model in float32 gets no note, because float64 changes its results only by rounding. */
+export function notesOnPrecision({ advice, bytesPerWeight }: TorchModel, isOnDevice: boolean): readonly Note[] {
+  if (!advice?.narrowType) return [];
+  const kept = isOnDevice && bytesPerWeight !== 8 ? 'float32' : 'float64';
+  const text = `the model has weights in ${advice.narrowType}, but the optimizer updates a copy in ${kept}, as in mixed-precision training; \`torch.optim\` would round each update, and lose the small ones`;
+  return [descriptionNote('torch/precision', text)];
+}
+
+export function noteOnMetrics([subject, text]: TorchCalls['checkMetrics'][1][number]): Note {
+  // The numbers that follow the colon differ between runs.
+  const data = { ofModel: text.split(': ')[0] };
+  if (subject === 'stream') return descriptionNote('torch/cut-stream', text, data);
+  return subject === 'batches'
+    ? warningNote('torch/no-mean', text, data)
+    : warningNote('data/unlike-whole', text, data);
+}
