@@ -4,12 +4,18 @@ from __future__ import annotations
 
 import argparse
 import itertools
-from collections.abc import Iterator
+import random
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 import torch
 from syncline_data import Batches, Data, UsageError, to_device
+from syncline_labels import guessed_key, labels_in
 from syncline_torch.xorshift import Xorshift, seedWords
+
+# The labels that are read of each of two ranks, and how often one must occur if the other rank never has it.
+COMPARED_LABELS, LEAST_MISSING = 300, 20
 
 
 def simulated_seeds(seed: int, purpose: str) -> Iterator[int]:
@@ -38,6 +44,21 @@ def rank_samples(data: Data, split: str, ranks: int, replay: bool) -> list[range
     return [range(rank, len(data.train.source), ranks) for rank in range(ranks)]
 
 
+def check_shares(data: Data, parts: Sequence[Sequence[int]]) -> list[tuple[str, str]]:
+    """Warns if labels repeat with a period, so that taking every n-th sample gives the ranks different classes."""
+    counts: list[Counter[float]] = []
+    for part in parts[:2]:
+        batches = [data.train.batch([i]) for i in random.Random(0).sample(part, min(len(part), COMPARED_LABELS))]
+        labels = [labels_in(batch, guessed_key(batch)) for batch in batches]
+        counts.append(Counter(float(one) for one in labels if one is not None and one.numel() == 1))
+    if any(
+        n >= LEAST_MISSING and not other[label] for own, other in (counts, counts[::-1]) for label, n in own.items()
+    ):
+        message = "the ranks take turns on samples whose labels repeat with a period, so they get different classes"
+        return [(message, "shuffle the samples in `data()`")]
+    return []
+
+
 class RankBatches:
     """An iterator over the micro-batches of each gradient."""
 
@@ -54,6 +75,8 @@ class RankBatches:
         parts = rank_samples(data, split, ranks, args.replay)
         self.source = Batches(data.train, args.batch, accumulation, ranks, parts)
         self.local_samples = len(parts[rank]) if parts else data.train.size
+        is_dealt = ranks > 1 and not (split == "byClient" and data.client_sizes)
+        self.warnings = check_shares(data, parts) if parts and is_dealt and rank == 0 else []
         self.rank = rank
         self.device = device
         self.count = 0

@@ -77,7 +77,9 @@ def keys_among(batch: Any, tensors: Sequence[torch.Tensor]) -> list[Any]:
         values = other.flatten().to(item)
         # A contrastive loss counts its rows, which can equal an item with the indices of the samples.
         is_counting = len(values) > 1 and bool((values == torch.arange(len(values), device=item.device)).all())
-        return not is_counting and torch.equal(item.flatten(), values) and torch.equal(values.to(other), other.flatten())
+        return (
+            not is_counting and torch.equal(item.flatten(), values) and torch.equal(values.to(other), other.flatten())
+        )
 
     return [key for key, item in tensors_by_key(batch).items() if any(is_same(item, one) for one in tensors)]
 
@@ -222,7 +224,9 @@ class Accuracy:
         rewards = self.rewards_of(batch, key, outputs[0])
         own = rewards.pop(part)
         if own and any(other > 0.99 * own for other in rewards.values()):
-            return "`accuracy` uses the first output of the model, but the loss gives another one as much weight or more"
+            return (
+                "`accuracy` uses the first output of the model, but the loss gives another one as much weight or more"
+            )
         if own and len(outputs) > 1 and not self.reward(batch, key, part, first, only_first_call=True):
             return "`accuracy` uses the first call of the model in `loss`, but only a later call predicts the labels"
         return None

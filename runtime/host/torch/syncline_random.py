@@ -1,4 +1,4 @@
-"""Seeds and restores the random generators of all devices and of a file. Exported training scripts include this code."""
+"""Seeds and restores the generators of all devices and of a file. Exported training scripts include this code."""
 
 from __future__ import annotations
 

@@ -73,11 +73,14 @@ class Recheck:
         self.count = min(max(budget // (6 if self.has_metrics else 4), FEWEST_RECHECKED), MOST_RECHECKED)
         self.random = random.Random(0)
 
-    def findings(self) -> list[tuple[str, str]]:
+    def findings(self, has_validation: bool = False) -> list[tuple[str, str]]:
         """Each has its kind, `batches`, `samples` or `stream`, and a sentence."""
         found = []
+        checks = [self.check_batches, self.check_training_samples, lambda: self.check_cut("test", self.data.test)]
+        if has_validation and self.data.validation is not self.data.test:
+            checks.append(lambda: self.check_cut("validation", self.data.validation))
         with self.model.evaluating():
-            for check in (self.check_batches, self.check_training_samples, self.check_test_stream):
+            for check in checks:
                 # A model can fail on batches or samples that its run has never seen. That must not cost the run.
                 with contextlib.suppress(Exception):
                     found += check()
@@ -127,7 +130,9 @@ class Recheck:
         part = "training" if samples is self.data.train else "test"
         found = {}
         for name in names:
-            changes = [one[name][0] - other[name][0] for one, other in zip(small, again) if name in one and name in other]
+            changes = [
+                one[name][0] - other[name][0] for one, other in zip(small, again) if name in one and name in other
+            ]
             noise = sum(change**2 for change in changes) / len(changes) / len(small)
             if differs(a[name], b[name], max(BATCH_TOLERANCE, 4 * rounding.eps), noise):
                 found[name] = (
@@ -157,18 +162,17 @@ class Recheck:
         text = f"the {count:,} training samples on which metrics are measured are not representative"
         return [("samples", f"{text}: {difference}; {advice}")] if difference else []
 
-    def check_test_stream(self) -> list[tuple[str, str]]:
-        test = self.data.test
-        if test.size is not None:
+    def check_cut(self, part: str, stream: Samples | None) -> list[tuple[str, str]]:
+        if stream is None or stream.size is not None:
             return []
-        count = self.n_reported(test)
-        text = f"test metrics use only the first {count:,} samples of the test stream"
-        if test.is_function:
+        count = self.n_reported(stream)
+        text = f"{part} metrics use only the first {count:,} samples of the {part} stream"
+        if stream.is_function:
             return [("stream", f"{text}; `measured` sets this number")]
-        if not self.following(test, 1).size:
+        if not self.following(stream, 1).size:
             return []
         advice = "give the stream a `__len__` to use all of it, or raise `measured`"
-        if difference := self.difference_in_stream(test):
+        if difference := self.difference_in_stream(stream):
             return [("samples", f"{text}, which are not representative: {difference}; {advice}")]
         return [("stream", f"{text}; {advice}")]
 

@@ -86,9 +86,7 @@ class Layout:
         self.layers = [(layer, type(layer), layer.training) for layer in layers.values()]
         parameters = [one for one in owners if isinstance(one, nn.Parameter) and is_plain(one)]
         tensors = {id(one): one for one in [*tensors_of(layers.values()), *parameters]}
-        self.tensors = [
-            (one, one.data, one.requires_grad, dict(one._backward_hooks or {})) for one in tensors.values()
-        ]
+        self.tensors = [(one, one.data, one.requires_grad, dict(one._backward_hooks or {})) for one in tensors.values()]
         attributes = [vars(layer) for layer in layers.values()]
         inner = [value for one in attributes for value in one.values() if type(value) in CONTAINERS]
         self.containers = [(one, one.copy()) for one in [*attributes, *inner]]

@@ -1,7 +1,7 @@
 /** Collects the notes of all runs, each once. */
 
 import type { Note, NoteOrText } from '../../api/note.ts';
-import type { SummaryRecord } from '../../api/run.ts';
+import type { RunRecord, SummaryRecord } from '../../api/run.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { DATA_CODE, dataNote } from '../../base/notes/data-note.ts';
 import { givenNotes, textOfNote } from '../../base/notes/note.ts';
@@ -29,6 +29,15 @@ export function notesOfRuns(results: Results): readonly NoteOrText[] {
     const text = note.text + scopeOf(note.text);
     return note.code === PLAIN_TEXT ? text : { ...note, text };
   });
+}
+
+/** A search checks the metrics of a model in the runs of its best point, which are none of its trials. */
+export function notesOfFreshRuns(records: readonly RunRecord[], experiment: string): readonly Note[] {
+  const found = records
+    .flatMap((one) => (one.type === 'summary' && one.isFresh && one.experiment === experiment ? one : []))
+    .sort((a, b) => a.point - b.point || a.repeat - b.repeat)
+    .flatMap(({ structuredNotes = [] }) => structuredNotes.filter(({ data }) => data?.ofModel));
+  return [...groupBy(found, subjectOf).values()].map(([note]) => note);
 }
 
 /** Of notes that differ only in a measured value, the most severe one, with its point. */
