@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import warnings
 from typing import Any
 
 import torch
@@ -21,6 +22,7 @@ from training import (
     raises,
     theirs,
     train,
+    warns,
     weights,
 )
 
@@ -79,6 +81,37 @@ def test_options_without_effect_are_refused() -> None:
     model = network()
     raises(ValueError, "`lr` as one number", train, model, exported("oneRate")(groups(model, lr=0.5)))
     raises(ValueError, "no option `weight_decay`", train, model, exported("oneRate")(model, weight_decay=0.1))
+
+
+def stepped(name: str, gradient: float, *options: dict[str, Any]) -> list[float]:
+    """The weights after two steps from 1, with one group for each dictionary of options."""
+    params = [torch.ones(1, requires_grad=True) for _ in options]
+    optimizer = exported(name)([{"params": [p], **own} for p, own in zip(params, options)])
+    for _ in range(2):
+        optimizer.zero_grad()
+        (gradient * sum(params)).backward()
+        optimizer.step()
+    return [round(p.item(), 5) for p in params]
+
+
+def test_groups_set_the_arguments_of_a_body() -> None:
+    with warnings.catch_warnings():
+        warnings.simplefilter("error")
+        for key in ("weight_decay", "decay"):
+            assert stepped("ownNames", 0, {}, {key: 0.0}) == [0.9025, 1]
+        assert stepped("otherDecay", 1, {}, {"decay": 0.0}) == [0.855, 0]
+        labels = {"name": "head", "decay": False, "initial_lr": 0.5, "foreach": None, "maximize": False}
+        assert stepped("otherDecay", 1, {}, labels) == [0.855, 0.855]
+        assert stepped("local", 1, {"weight_decay": 0.0}, {"weight_decay": 0.0}) == [0.98, 0.98]
+
+
+def test_ignored_options_of_groups_get_a_warning() -> None:
+    # This `decay` is no weight decay.
+    for option in ({"weight_decay": 0.0}, {"momentum": 0}, {"alpha": 0.5}):
+        with warns(UserWarning, f"no option `{next(iter(option))}`.*can set `lr`, `decay`"):
+            assert stepped("otherDecay", 1, option, option) == [0.855, 0.855]
+    with warns(UserWarning, "`floor` as one number"):
+        assert stepped("ownNames", 0.1, {}, {"floor": 9}) == stepped("ownNames", 0.1, {}, {})
 
 
 def averaged_adamw(params: Any, lr: float) -> Any:
