@@ -109,7 +109,7 @@ class OwnGenerators:
         self.found = [one for one in objects if type(one) in kinds and one not in shared]
         self.states = [state_of(one) for one in self.found]
         # The seeds that the user has written still matter, and two equal generators stay equal.
-        self.offsets = [draw_offset(one) for one in self.found]
+        self.offsets = [k if is_unseeded(one) else draw_offset(one) for k, one in enumerate(self.found, 1)]
         self.restore()
 
     def restore(self) -> None:
@@ -139,6 +139,12 @@ def set_state(generator: Any, state: Any) -> None:
         generator.bit_generator.state = state
     else:
         (generator.setstate if isinstance(generator, random.Random) else generator.set_state)(state)
+
+
+def is_unseeded(generator: Any) -> bool:
+    """NumPy takes 128 bits from the system for a generator without a seed."""
+    entropy = getattr(getattr(getattr(generator, "bit_generator", None), "seed_seq", None), "entropy", None)
+    return isinstance(entropy, int) and entropy >= 2**96
 
 
 def draw_offset(generator: Any) -> int:

@@ -127,6 +127,10 @@ class Recheck:
         # Dropout, augmentation and sampling make a value random. Another seed shows by how much.
         with Rounding() as rounding:
             again = self.evaluate(samples, size, chosen[: 2 * FEWEST_BATCHES * size], seed=1)
+        is_random = any(differs(one["loss"][0], other["loss"][0], 1e-6) for one, other in zip(small, again))
+        if is_random and len(small) < FEWEST_BATCHES:
+            return {}
+        tolerance = max(SAMPLE_TOLERANCE if is_random else BATCH_TOLERANCE, 4 * rounding.eps)
         part = "training" if samples is self.data.train else "test"
         found = {}
         for name in names:
@@ -134,7 +138,7 @@ class Recheck:
                 one[name][0] - other[name][0] for one, other in zip(small, again) if name in one and name in other
             ]
             noise = sum(change**2 for change in changes) / len(changes) / len(small)
-            if differs(a[name], b[name], max(BATCH_TOLERANCE, 4 * rounding.eps), noise):
+            if differs(a[name], b[name], tolerance, noise):
                 found[name] = (
                     f"`{name}` is no mean over samples, so its reported value depends on `batch`: the same {part} "
                     f"samples give {a[name]:.4g} in batches of {size}, and {b[name]:.4g} in batches of {2 * size}; "

@@ -81,6 +81,7 @@ class MethodOptimizer(torch.optim.Optimizer):
         return [p for group in self.param_groups for p in group["params"]]
 
     def add_param_group(self, param_group: dict[str, Any]) -> None:
+        self._options.adoptLr(param_group)
         super().add_param_group(param_group)
         param_group["params"] = list(dict.fromkeys(param_group["params"]))
         if hasattr(self, "worker"):

@@ -148,6 +148,19 @@ def metrics(model, batch):
     'balanced: true',
     /uniformly from the samples that the `WeightedRandomSampler` selects/,
   ],
+  mixup: [
+    `def collate(samples): return *default_collate(samples), torch.ones(1)
+def data(): return DataLoader(TensorDataset(*blobs(120)), collate_fn=collate), DataLoader(TensorDataset(*blobs(60, 1)))
+def loss(model, batch): return F.cross_entropy(model(batch[0]), batch[1])`,
+    '',
+    /has no `collate_fn`, so it gets the function `collate`/,
+  ],
+  features: [
+    `${TWO_OUTPUTS.replace('nn.Linear(6, 3), ', 'nn.Linear(6, 2), ')}
+def loss(model, batch): return F.cross_entropy(model(batch[0])[1], batch[1])`,
+    'split: dirichlet',
+    undefined,
+  ],
   misnamed: [SHIFT.replace('collate(samples, by', 'collate_fn(samples, by'), '', /does not use `collate_fn`/],
   half: [
     `def model(): return nn.Linear(6, 3).bfloat16()
@@ -214,7 +227,7 @@ class Noisy(TensorDataset):
         return x + float(self.own.normal() + self.rng.normal()), y
 def data():
     samples = Noisy(*blobs(40))
-    samples.own = np.random.default_rng(0)
+    samples.own = np.random.default_rng()
     return samples
 def loss(model, batch):
     noise = other.random() * torch.randn(batch[0].shape, generator=shared)

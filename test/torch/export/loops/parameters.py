@@ -100,6 +100,7 @@ def test_groups_set_the_arguments_of_a_body() -> None:
         for key in ("weight_decay", "decay"):
             assert stepped("ownNames", 0, {}, {key: 0.0}) == [0.9025, 1]
         assert stepped("otherDecay", 1, {}, {"decay": 0.0}) == [0.855, 0]
+        assert stepped("otherDecay", 1, {}, {"rate": 1}) == [0.855, 0.71]
         labels = {"name": "head", "decay": False, "initial_lr": 0.5, "foreach": None, "maximize": False}
         assert stepped("otherDecay", 1, {}, labels) == [0.855, 0.855]
         assert stepped("local", 1, {"weight_decay": 0.0}, {"weight_decay": 0.0}) == [0.98, 0.98]
