@@ -20,7 +20,9 @@ const wholeBatch = (name: string): string => `batch: 0, measured: 0, accumulatio
 /** One experiment on each line, so that the line of a warning tells its experiment. */
 const LINES = [
   ...COMPARED.map((name) => experiment(name, name, wholeBatch(name))),
-  ...Object.entries(TOLD).map(([name, [, args]]) => experiment(name, name, args, 'sgd(0.3) across workers(2) for 40 steps')),
+  ...Object.entries(TOLD).map(([name, [, args]]) =>
+    experiment(name, name, args, 'sgd(0.3) across workers(2) for 40 steps'),
+  ),
   ...[...TUTORIALS, 'sorted'].map((name) => experiment(`${name}Usual`, name, '', 'adam(0.02) for 30 steps')),
   ...['triple', 'labelFirst'].map((name) =>
     experiment(

@@ -66,21 +66,23 @@ def tensors_by_key(container: Any) -> dict[Any, torch.Tensor]:
     return {key: item for key, item in items if torch.is_tensor(item)}
 
 
-def keys_among(batch: Any, tensors: Sequence[torch.Tensor]) -> list[Any]:
-    """The keys of the items of a batch that are one of these tensors, in any shape and type."""
-
-    def is_same(item: torch.Tensor, other: torch.Tensor) -> bool:
-        if item.numel() != other.numel() or not (item.layout == other.layout == torch.strided):
+def is_same(item: torch.Tensor, other: torch.Tensor) -> bool:
+    """Whether they have the same values, in any shape and type."""
+    # Sparse tensors and the wrappers of `torch.func` cannot be read like this.
+    with contextlib.suppress(RuntimeError):
+        if item.numel() != other.numel():
             return False
         if item.device == other.device and item.data_ptr() == other.data_ptr():
             return True
         values = other.flatten().to(item)
-        # A contrastive loss counts its rows, which can equal an item with the indices of the samples.
-        is_counting = len(values) > 1 and bool((values == torch.arange(len(values), device=item.device)).all())
-        return (
-            not is_counting and torch.equal(item.flatten(), values) and torch.equal(values.to(other), other.flatten())
-        )
+        if torch.equal(item.flatten(), values) and torch.equal(values.to(other), other.flatten()):
+            # A contrastive loss counts its rows, which can equal an item with the indices of the samples.
+            return len(values) == 1 or bool((values != torch.arange(len(values), device=item.device)).any())
+    return False
 
+
+def keys_among(batch: Any, tensors: Sequence[torch.Tensor]) -> list[Any]:
+    """The keys of the items of a batch that are one of these tensors."""
     return [key for key, item in tensors_by_key(batch).items() if any(is_same(item, one) for one in tensors)]
 
 
@@ -95,9 +97,9 @@ def label_key(batch: Any, recorded: CrossEntropyCalls) -> Any:
     guess = guessed_key(batch)
     if guess is None:
         return None
-    classified = keys_among(batch, recorded.class_targets)
-    if guess in classified or (classified and guess in keys_among(batch, recorded.real_targets)):
+    if keys_among([batch[guess]], [*recorded.class_targets, *recorded.real_targets]):
         return guess
+    classified = keys_among(batch, recorded.class_targets)
     return next((key for key in classified if batch[key].shape[:1] == (batch[key].numel(),)), guess)
 
 

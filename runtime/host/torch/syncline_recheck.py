@@ -7,6 +7,7 @@ another way. Exported training scripts include this code.
 from __future__ import annotations
 
 import contextlib
+import copy
 import itertools
 import math
 import random
@@ -14,6 +15,7 @@ from collections.abc import Sequence
 from typing import Any
 
 import torch
+import torch.utils.data as torch_data
 from syncline_data import EVALUATED_SAMPLES, Batches, Samples
 from syncline_loss import Weighted, means_of
 from syncline_model import UserModel
@@ -46,6 +48,26 @@ class Rounding(torch.overrides.TorchFunctionMode):
         return result
 
 
+class Loaded:
+    """Some samples of a data set, under their indices in it."""
+
+    def __init__(self, source: Any, indices: Sequence[int]) -> None:
+        self.items = {i: source[i] for i in indices}
+
+    def __getitem__(self, index: int) -> Any:
+        # A `collate_fn` may take the labels out of a dictionary.
+        return copy.copy(self.items[index])
+
+
+def is_stored(source: Any) -> bool:
+    """Whether reading a sample runs no code of the user."""
+    if type(source) is torch_data.ConcatDataset:
+        return all(map(is_stored, source.datasets))
+    if type(source) is torch_data.Subset:
+        return is_stored(source.dataset)
+    return type(source) in (torch_data.TensorDataset, list)
+
+
 def squared_error(batches: Sequence[Weighted], name: str) -> float:
     """Of the mean of a metric, if its batches are independent."""
     mean = means_of(batches)[name]
@@ -61,16 +83,26 @@ def differs(a: float, b: float, tolerance: float, squared_noise: float = 0.0) ->
 
 
 class Recheck:
-    """`budget` is the number of samples that all evaluations together should have."""
+    """`budget` is the number of samples that all evaluations together should have.
 
-    def __init__(self, model: UserModel, training: Batches, measured: int, budget: int) -> None:
+    The model evaluates `n_free` samples in no noticeable time. But loading them can be slow, unless they are in memory.
+    """
+
+    def __init__(self, model: UserModel, training: Batches, measured: int, budget: int, n_free: int = 0) -> None:
         self.model = model
         self.data = model.data
         self.size = training.evaluated_size()
         self.workers = training.workers
         self.measured = measured
-        self.has_metrics = callable(getattr(model.loss.module, "metrics", None))
-        self.count = min(max(budget // (6 if self.has_metrics else 4), FEWEST_RECHECKED), MOST_RECHECKED)
+        is_in_memory = all(is_stored(one.source) for one in (self.data.train, self.data.test))
+        self.checks_both = is_in_memory and callable(getattr(model.loss.module, "metrics", None))
+        n_passes = 6 if self.checks_both else 4
+        affordable = max(budget, n_free) // n_passes
+        # The comparison of batch sizes loads its samples only once.
+        loadable = (affordable, affordable) if is_in_memory else (budget // 5, 3 * budget // 5)
+        self.count, self.n_rebatched = (
+            min(max(min(n, affordable), FEWEST_RECHECKED), MOST_RECHECKED) for n in loadable
+        )
         self.random = random.Random(0)
 
     def findings(self, has_validation: bool = False) -> list[tuple[str, str]]:
@@ -108,17 +140,22 @@ class Recheck:
             # A single batch gives the right value of any metric.
             if 0 < self.size < self.n_reported(samples):
                 found = {**self.dependent_metrics(samples), **found}
-                if not self.has_metrics:
+                if not self.checks_both:
                     break
         return [("batches", text) for text in found.values()]
 
     def dependent_metrics(self, samples: Samples) -> dict[str, str]:
         """Evaluates consecutive reported samples, because a metric of sorted samples can be a mean of shuffled ones."""
-        size = min(self.size, self.count // 2)
+        size = min(self.size, self.n_rebatched // 2)
         reported = self.reported(samples)
         pairs = [reported[first : first + 2 * size] for first in range(0, len(reported), 2 * size)]
-        some = self.random.sample(pairs, min(len(pairs), -(-self.count // (2 * size))))
-        chosen = [i for pair in sorted(some) for i in pair]
+        some = self.random.sample(pairs, min(len(pairs), -(-self.n_rebatched // (2 * size))))
+        chosen: Sequence[int] = [i for pair in sorted(some) for i in pair]
+        part = "training" if samples is self.data.train else "test"
+        if not samples.is_stream and not is_stored(samples.source):
+            samples.seed(0)
+            samples = copy.copy(samples)
+            samples.source = Loaded(samples.source, chosen)
         small, large = (self.evaluate(samples, one, chosen) for one in (size, 2 * size))
         a, b = means_of(small), means_of(large)
         names = [name for name in a if differs(a[name], b.get(name, math.nan), BATCH_TOLERANCE)]
@@ -131,7 +168,6 @@ class Recheck:
         if is_random and len(small) < FEWEST_BATCHES:
             return {}
         tolerance = max(SAMPLE_TOLERANCE if is_random else BATCH_TOLERANCE, 4 * rounding.eps)
-        part = "training" if samples is self.data.train else "test"
         found = {}
         for name in names:
             changes = [

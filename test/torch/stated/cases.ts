@@ -112,6 +112,15 @@ def metrics(model, batch):
     '',
     /`f1` is no mean over samples/,
   ],
+  ownDataSet: [
+    `class Own(TensorDataset):
+    def __getitem__(self, i): return dict(zip("xy", super().__getitem__(i)))
+def collate(samples): return [torch.stack([one.pop(key) for one in samples]) for key in "xy"]
+def data(): return Own(*blobs(120)), Own(*blobs(300, 1))
+def metrics(model, batch): return {"spread": batch[0].std(0).mean() if len(batch[0]) > 5 else 0}`,
+    '',
+    /`spread` is no mean over samples/,
+  ],
   noisyLoss: [
     'def loss(model, batch): return F.cross_entropy(model(batch[0] + torch.rand(batch[0].shape[::-1]).T), batch[1])',
     'batch: 8',
