@@ -103,6 +103,8 @@ class Recheck:
         self.count, self.n_rebatched = (
             min(max(min(n, affordable), FEWEST_RECHECKED), MOST_RECHECKED) for n in loadable
         )
+        # A stream must be read up to its cut anyway.
+        self.n_streamed = min(max(affordable, FEWEST_RECHECKED), MOST_RECHECKED // 2)
         self.random = random.Random(0)
 
     def findings(self, has_validation: bool = False) -> list[tuple[str, str]]:
@@ -188,7 +190,7 @@ class Recheck:
         if train.is_function or count == train.size:
             return []
         if train.is_stream:
-            difference = self.difference_in_stream(train)
+            difference = self.difference(*((one, range(len(one.source))) for one in self.read_stream(train)))
             advice = "shuffle the stream, or raise `measured`"
         else:
             measured = self.reported(train)
@@ -197,7 +199,7 @@ class Recheck:
             others = [i for i in drawn if i not in taken]
             # Both parts are shuffled, so that their batches are alike and independent.
             self.random.shuffle(measured)
-            difference = self.difference((train, measured), (train, others))
+            difference = self.difference((train, measured[: self.count]), (train, others[: self.count]))
             advice = "write `measured: 0` to use all samples, or shuffle them in `data()`"
         text = f"the {count:,} training samples on which metrics are measured are not representative"
         return [("samples", f"{text}: {difference}; {advice}")] if difference else []
@@ -209,28 +211,30 @@ class Recheck:
         text = f"{part} metrics use only the first {count:,} samples of the {part} stream"
         if stream.is_function:
             return [("stream", f"{text}; `measured` sets this number")]
-        if not self.following(stream, 1).size:
+        own, later = self.read_stream(stream)
+        if not later.size:
             return []
         advice = "give the stream a `__len__` to use all of it, or raise `measured`"
-        if difference := self.difference_in_stream(stream):
+        if difference := self.difference(*((one, range(len(one.source))) for one in (own, later))):
             return [("samples", f"{text}, which are not representative: {difference}; {advice}")]
         return [("stream", f"{text}; {advice}")]
 
-    def following(self, stream: Samples, count: int) -> Samples:
-        """The samples of an `IterableDataset` after the reported ones."""
+    def read_stream(self, stream: Samples) -> list[Samples]:
+        """Some of the reported samples of an `IterableDataset`, and the samples that follow them."""
         stream.seed(0)
-        first = self.n_reported(stream)
-        return Samples(list(itertools.islice(stream.source, first, first + count)), stream.collate, stream.generators)
-
-    def difference_in_stream(self, stream: Samples) -> str | None:
-        later = self.following(stream, self.count)
-        return self.difference((stream, range(self.n_reported(stream))), (later, range(len(later.source))))
+        n_reported = self.n_reported(stream)
+        kept = set(self.random.sample(range(n_reported), min(n_reported, self.n_streamed)))
+        items = iter(stream.source)
+        own = [item for k, item in enumerate(itertools.islice(items, n_reported)) if k in kept]
+        self.random.shuffle(own)
+        later = list(itertools.islice(items, self.n_streamed))
+        return [Samples(part, stream.collate, stream.generators) for part in (own, later)]
 
     def difference(self, *parts: tuple[Samples, Sequence[int]]) -> str | None:
         """Describes a metric that differs between the reported samples and others, by more than chance."""
-        fewest = min(self.count, *(len(chosen) for _, chosen in parts))
+        fewest = min(len(chosen) for _, chosen in parts)
         size = max(1, min(self.size or fewest, fewest // (2 * FEWEST_BATCHES)))
-        own, others = (self.evaluate(samples, size, chosen[: self.count]) for samples, chosen in parts)
+        own, others = (self.evaluate(samples, size, chosen) for samples, chosen in parts)
         a, b = means_of(own), means_of(others)
         for name in a:
             if name in b and differs(
