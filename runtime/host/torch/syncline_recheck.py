@@ -240,5 +240,5 @@ class Recheck:
             if name in b and differs(
                 a[name], b[name], SAMPLE_TOLERANCE, squared_error(own, name) + squared_error(others, name)
             ):
-                return f"`{name}` is {a[name]:.3g} on them, and {b[name]:.3g} on other samples"
+                return f"`{name}` is about {a[name]:.3g} on them, and {b[name]:.3g} on other samples"
         return None

@@ -39,6 +39,19 @@ class PerLayerNumber(PerLayer):
     def __float__(self) -> float:
         return float(self.current())
 
+    # A count, such as a period or the length of a loop, is one number for the whole model.
+    def __index__(self) -> int:
+        return int(self.current())
+
+    def __mod__(self, other: Any) -> Any:
+        return self.current() % other
+
+    def __rmod__(self, other: Any) -> Any:
+        return other % self.current()
+
+    def __abs__(self) -> Any:
+        return self.combine(lambda value, _: abs(value), 0)
+
     def __neg__(self) -> Any:
         return self.combine(operator.mul, -1)
 
