@@ -58,10 +58,10 @@ class MethodOptimizer(torch.optim.Optimizer):
         module: nn.Module | None = None,
         **options: Any,
     ) -> None:
-        for name in options.keys() - GROUP_OPTIONS.keys():
-            raise TypeError(f"the optimizer has no argument `{name}`; change the method's arguments in `setup`")
         settings = self.setup() if seed is None else self.setup()._replace(seed=seed)
         self._options = GroupOptions(settings)
+        for name in options.keys() - GROUP_OPTIONS.keys() - self._options.ownNames.keys():
+            raise TypeError(f"the optimizer has no argument `{name}`; change the method's arguments in `setup`")
         if isinstance(model, nn.Module):
             module = model
             model = model.parameters()
@@ -81,6 +81,7 @@ class MethodOptimizer(torch.optim.Optimizer):
         return [p for group in self.param_groups for p in group["params"]]
 
     def add_param_group(self, param_group: dict[str, Any]) -> None:
+        self._options.adoptLr(param_group)
         super().add_param_group(param_group)
         param_group["params"] = list(dict.fromkeys(param_group["params"]))
         if hasattr(self, "worker"):
