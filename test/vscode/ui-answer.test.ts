@@ -85,7 +85,8 @@ describe('the answer in the panel', () => {
       vary size = 1 KiB .. 64 MiB by *4
     }`);
     const winners = part('.answer-table strong');
-    assert.equal(await winners.count(), 5);
+    // The number of columns that fit depends on the font.
+    assert.match(await part('.more').innerText(), new RegExp(`^${await winners.count()} of 9 columns$`));
     await part('.more').press('Enter');
     assert.equal(await winners.count(), 9);
     await part('.answer-table tbody tr').first().locator('.open-run').last().press('Enter');

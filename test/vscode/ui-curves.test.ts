@@ -29,7 +29,7 @@ describe('the curves of a sweep', () => {
         .then((names) => names.sort()),
       ['localSgd', 'sgd, uncompressed', 'topK'],
     );
-    assert.ok((await small.locator('.axis-title.above').allTextContents()).includes('testAccuracy'));
+    assert.ok((await small.locator('.axis-title.above').allTextContents()).includes('test accuracy'));
     await host.shoot('other-curves');
     const picture = () =>
       small

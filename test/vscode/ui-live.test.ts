@@ -148,7 +148,7 @@ for (const [where, start] of HOSTS) {
         await hasEnded();
         await checkViews(host, 'a rerun');
         await shoot('rerun');
-        assert.match((await chart().locator('.axis-title.above').textContent()) ?? '', /busBandwidth/);
+        assert.match((await chart().locator('.axis-title.above').textContent()) ?? '', /bus bandwidth/);
         assert.ok(await chart().locator('.tool[title="Show the whole chart"]').isVisible());
         assert.equal(await scrollY(), 200);
 

@@ -149,7 +149,7 @@ describe('the results panel', () => {
     const host = await openPlainPanel();
     await host.run(CONSENSUS);
     const chart = host.panel.locator('.chart').first();
-    await chart.locator('.axis-title.above', { hasText: 'consensusError' }).waitFor();
+    await chart.locator('.axis-title.above', { hasText: 'consensus error' }).waitFor();
     await checkViews(host, 'the run', chart);
   });
 
