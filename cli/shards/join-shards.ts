@@ -67,6 +67,7 @@ function differenceOf(one: ShardFile['header'], other: ShardFile['header']): str
   if (one.origin?.syncline !== other.origin?.syncline)
     return `it was written by Syncline ${one.origin?.syncline}, not ${other.origin?.syncline}`;
   if (one.seed !== other.seed) return `its seed is ${one.seed}, not ${other.seed}`;
+  if (one.shard.plugins !== other.shard.plugins) return 'it was run with other plugins, or with another version of one';
   return 'it comes from a different file content or different settings';
 }
 

@@ -70,6 +70,33 @@ describe('syncline run --shard', () => {
     ),
   );
 
+  itLong('does not let `merge` join shards from before and after an edit of a plugin', () => {
+    const plugin = (start: number): string => `import { definePlugin, defineProblem } from 'syncline/plugin';
+      const bowl = defineProblem({
+        name: 'bowl', summary: 'A bowl.', doc: 'A bowl.', params: {}, examples: ['bowl'],
+        metrics: [{ name: 'loss', unit: '', fold: 'last', doc: 'Half the square.' }],
+        facts: () => ({ dimension: 1, role: 'minimum' }),
+        build: () => ({
+          dimension: 1,
+          start: (x) => void x.fill(${start}),
+          gradient: (x, out) => void (out[0] = x[0]),
+          measure: (x) => ({ loss: x[0] ** 2 / 2 }),
+        }),
+      });
+      export default definePlugin({ apiVersion: 1, kinds: [bowl] });`;
+    const text = 'experiment e { train bowl with sgd(lr) for 5 steps\nvary lr = [0.1, 0.3] }';
+    const files = { 'a.syncline': text, 'one.mjs': plugin(1), 'moved.mjs': plugin(1), 'edited.mjs': plugin(10) };
+    return inFolder(files, async ({ call }) => {
+      const run = (module: string, shard: string) =>
+        call(['--plugin', `./${module}.mjs`, 'run', 'a.syncline', '--shard', shard, '--out', 'parts']);
+      await run('one', '0/2');
+      await run('edited', '1/2');
+      assert.match((await call(['merge', 'parts'])).stderr, /another version of one/);
+      await run('moved', '1/2');
+      assert.match((await call(['merge', 'parts'])).stdout, /lr = 0.3 ends with the lowest loss/);
+    });
+  });
+
   itLong('lets `merge` write a table for each experiment', () =>
     inFolder(
       { 'rings.syncline': RINGS + RINGS.replace('rings', 'others').replace(/^topology.*$/m, '') },

@@ -29,6 +29,12 @@ export function pluginInputs(files: readonly string[], folder: string): RunInput
   ];
 }
 
+/** Equal on machines that have the same modules in other places, or with other line ends. */
+export function hashOfPlugins(files: readonly string[]): string {
+  const texts = [...new Set(files)].map((file) => readFileSync(file, 'utf8').replaceAll('\r\n', '\n'));
+  return hashOf(texts.map(hashOf).sort().join());
+}
+
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 function read(file: string, keep: (text: string) => string): string | undefined {

@@ -137,7 +137,9 @@ means over true samples and over particles, as in the authors' program.
           x[4 * j + 3] *= 0.1;
         }
       },
-      ...(density.isOfData && { densityNotes: () => notesOnTarget(shares, base) }),
+      ...(density.isOfData && {
+        densityNotes: () => notesOnTarget(shares, sharesOf(density, 2 * grid, REACH * base), base),
+      }),
       gradient: (x, out) => likelihood.gradient(x, out),
       measure(x) {
         const divergence = likelihood.divergence(x);

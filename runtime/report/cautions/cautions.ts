@@ -18,6 +18,7 @@ import { moments } from './moments.ts';
 import { narrowLead } from './narrow-lead.ts';
 import { noBetterThanConstant } from './no-better-than-constant.ts';
 import { nonFiniteLoss } from './non-finite-loss.ts';
+import { oneDraw } from './one-draw.ts';
 import { otherJobs } from './other-jobs.ts';
 import { overfitting } from './overfitting.ts';
 import { risenLoss } from './risen-loss.ts';
@@ -47,6 +48,7 @@ export const CAUTIONS: Readonly<Record<string, Caution>> = {
   noBetterThanConstant,
   finalWeights,
   freeWork,
+  oneDraw,
   testSelection,
   largeLabels,
   roundsPerStep,

@@ -2,16 +2,23 @@
 import type { Note } from '../../../api/note.ts';
 import { formatQuantity, warningNote } from '../../../base/index.ts';
 import type { Shares } from '../../../training/index.ts';
+import { normalDivergenceOf } from './normal-divergence.ts';
 
 /** The integral of the target over the grid may differ from 1 by this much. */
 const MASS_TOLERANCE = 0.2;
+/** In nats: a finer grid may change the divergence of the fitted normal density by this much. */
+const DIVERGENCE_TOLERANCE = 0.05;
 /** In standard deviations of the base density. */
 const MAX_RADIUS = 3;
 
-export function notesOnTarget({ points, heights, shares }: Shares, base: number): readonly Note[] {
+/** `finer` is the same window with half the spacing. */
+export function notesOnTarget(onGrid: Shares, finer: Shares, base: number): readonly Note[] {
+  const { points, heights, shares } = onGrid;
   const spacing = points[1][0] - points[0][0];
   const mass = heights.reduce((sum, height) => sum + Math.exp(height), 0) * spacing ** 2;
-  if (Math.abs(mass - 1) > MASS_TOLERANCE) {
+  // The mass can be right although the grid misses the isolated samples of a heavy tail.
+  const change = Math.abs(normalDivergenceOf(onGrid) - normalDivergenceOf(finer));
+  if (Math.abs(mass - 1) > MASS_TOLERANCE || change > DIVERGENCE_TOLERANCE) {
     const text = `a grid spacing of ${formatQuantity(spacing, '', 2)} does not resolve the target, so the loss and its exact gradient are wrong; standardize the columns, remove outliers, or increase \`grid\` or \`width\``;
     return [warningNote('energy/coarse-grid', text)];
   }

@@ -4,6 +4,8 @@ import { formatQuantity, warningNote } from '../../../base/index.ts';
 
 const TOLERANCE = 0.5;
 const STANDARD_ERRORS = 3;
+/** A single weight fails below this ratio, at which it has half of its true deviation. */
+const NARROW_WEIGHT = 0.25;
 
 /** Particles with such a ratio and variance have not collapsed, but move too slowly for the scale of the density. */
 const FLAT_RATIO = 1e-3;
@@ -65,7 +67,7 @@ export function notesOnSpread(particles: readonly Float64Array[], gradientAt: Gr
   // The standard error of escaping particles grows as fast as their ratio.
   if (ratio < -TOLERANCE && (hasFailed || (fallsOutwards && particles.length >= SIGN_TEST_PARTICLES)))
     return [warningNote('posterior/escaping', `${found} ${ESCAPING}`, data)];
-  if (!hasFailed) return [];
+  if (!hasFailed) return notesOnNarrowWeight(particles, gradientAt);
   const widening =
     Math.abs(ratio) < FLAT_RATIO && meanVariance(particles) > UNCOLLAPSED_VARIANCE
       ? 'the density is much wider, so try a larger step size and `spread`, or `labels: standardized` for a table'
@@ -75,6 +77,32 @@ export function notesOnSpread(particles: readonly Float64Array[], gradientAt: Gr
     : 'too dispersed; try a smaller step size if the run is unstable, or else more steps';
   const text = `${found} ${advice}`;
   return [isNarrow ? warningNote('posterior/narrow', text, data) : warningNote('posterior/wide', text, data)];
+}
+
+/** The mean over the coordinates hides a single weight whose density is much wider than its particles. */
+function notesOnNarrowWeight(particles: readonly Float64Array[], gradientAt: Gradient): readonly Note[] {
+  const n = particles.length;
+  const mean = meanParticle(particles);
+  const gradient = new Float64Array(mean.length);
+  const [sums, squares] = [new Float64Array(mean.length), new Float64Array(mean.length)];
+  for (const x of particles) {
+    gradientAt(x, gradient);
+    for (const [j, slope] of gradient.entries()) {
+      const term = slope * (x[j] - mean[j]);
+      sums[j] += term;
+      squares[j] += term ** 2;
+    }
+  }
+  const index = sums.reduce((least, sum, j) => (sum < sums[least] ? j : least), 0);
+  const ratio = sums[index] / n;
+  const variance = (squares[index] - n * ratio ** 2) / (n - 1);
+  const standardError = Math.sqrt(Math.max(variance * studentFactor(n) ** 2, 2) / n);
+  // The smallest of many ratios lies further out by chance.
+  const allowed = Math.sqrt(STANDARD_ERRORS ** 2 + 2 * Math.log(mean.length));
+  const gap = 1 - 1 / n - ratio;
+  if (!(ratio < NARROW_WEIGHT && gap > allowed * standardError)) return [];
+  const text = `the spread ratio of the weight with index ${index} is ${formatQuantity(ratio, '', 2)} instead of 1, so its particles are too concentrated; rescale this weight, or try a larger step size and more steps`;
+  return [warningNote('posterior/narrow', text, { ratio, severity: gap, index })];
 }
 
 const ESCAPING =

@@ -48,7 +48,8 @@ export function trendClause(trend: Trend): Clause {
 export function trendHeadline(trend: Trend): string | undefined {
   const { shape, sweep, axis, standings } = trend;
   const [ranking] = standings.rankings;
-  const isPlain = shape === 'plain' && isMonotonic(sweep) && sweep.length === ranking.entries.length;
+  // If other numbers change with the axis, any of them can be the cause.
+  const isPlain = shape === 'plain' && !axis.isCoupled && isMonotonic(sweep) && sweep.length === ranking.entries.length;
   const subject = plainCriterionText(standings.criterion, ranking.level);
   return isPlain ? `The ${subject} ${directionWord(trend)} with ${quoted(axis.name)}.` : undefined;
 }

@@ -26,11 +26,11 @@ export function changesBetween(
   after: ExperimentReport,
   criterion: Criterion,
 ): ReadonlyMap<string, readonly PointChange[]> {
-  const earlier = namedPoints(before);
+  const earlier = namedPoints(before, after);
   const byValues = new Map(earlier.map(({ values, point }) => [values, point]));
   // An edited argument changes the value `sgd(0.1)` of an axis, but not its short name.
   const byNames = new Map(earlier.map(({ names, point }) => [names, point]));
-  const changes = namedPoints(after).flatMap(({ values, names, candidate, point, name, place }) => {
+  const changes = namedPoints(after, before).flatMap(({ values, names, candidate, point, name, place }) => {
     const from = scoreOfPoint(before, byValues.get(values) ?? byNames.get(names), criterion);
     const to = scoreOfPoint(after, point, criterion);
     if (!from || !to) return [];
@@ -40,7 +40,8 @@ export function changesBetween(
   return groupBy(changes, ({ candidate }) => candidate);
 }
 
-function namedPoints(report: ExperimentReport) {
+/** The keys `values` and `names` list the axes in an order that `other` shares. */
+function namedPoints(report: ExperimentReport, other: ExperimentReport) {
   const points = pointsOfReport(report);
   const axes = report.axes.filter(({ name }) => name !== 'seed');
   const competing = axes.filter(({ name }) => report.comparison?.candidates.includes(name));
@@ -54,7 +55,12 @@ function namedPoints(report: ExperimentReport) {
     }),
   );
   const ranked = report.comparison?.criteria[0].conditions[0]?.ranking ?? [];
-  const sorted = axes.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  // Renamed axes come last, in the order of the file, so that a new name does not move one into the place of another.
+  const isShared = ({ name }: ReportColumn): boolean => other.axes.some((axis) => axis.name === name);
+  const sorted = [
+    ...axes.filter(isShared).sort((a, b) => (a.name < b.name ? -1 : 1)),
+    ...axes.filter((axis) => !isShared(axis)),
+  ];
   return points.map((point) => {
     const nameBy = (some: readonly ReportColumn[]): string =>
       some.map((axis) => headings.get(axis)?.get(placeOf(point, axis))).join(', ');

@@ -134,6 +134,11 @@ const WITNESSES: Readonly<Record<string, Study>> = {
     rates: [0.2, 0.5],
     goal: 'minimize wallClock',
   },
+  oneDraw: {
+    run: 'train softmaxRegression(kernelFeatures(iris, 4, method), batch: 4) with sgd(lr) for 2 steps\nrepeat 2',
+    methods: ['plain', 'optimized'],
+    rates: [0.1],
+  },
   testSelection: {
     run: 'train softmaxRegression(iris, batch: 0) with method for 2 steps',
     methods: ['sgd(lr)', 'adam(lr)'],
