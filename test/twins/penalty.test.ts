@@ -101,6 +101,7 @@ describe('an argument of a written loss', () => {
     [false, ERROR, 'features(data, batch: 0) @ (a * w)'],
     [false, ERROR, 'features(data, batch: round(a)) @ w'],
     [false, 'mean(log(1 + exp(p)) - y * p)', 'features(data, batch: 0) @ w / a'],
+    [false, `${ERROR} + a * dot(w, w) - stopGradient(a * dot(w, w))`],
     [false, 'mean((p - y) ^ 2 + penalty(a * p ^ 2))'],
     [false, `${ERROR} + a * penalty(dot(w, w)) / 2`],
   ];
