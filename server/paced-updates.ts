@@ -21,10 +21,34 @@ const AT_ONCE = 100;
 /** ms; longest delay of a build. */
 const LONGEST_WAIT = 200;
 
+/**
+ * The connection handles one message per turn of the event loop. After this many turns without a newer change, which take
+ * a fraction of a millisecond, no further change is queued. A key causes fewer requests and cancellations than this.
+ */
+const QUIET_TURNS = 32;
+
+type Cancel = () => void;
+
+/** Browsers have no `setImmediate`, and their timers are too slow to count turns. */
+function afterQueuedMessages(call: () => void): Cancel {
+  const { setImmediate: defer } = globalThis as { setImmediate?: (next: () => void) => unknown };
+  let left = defer ? QUIET_TURNS : 0;
+  let isCancelled = false;
+  const turn = (): void => {
+    if (isCancelled) return;
+    if (left-- > 0) defer?.(turn);
+    else call();
+  };
+  queueMicrotask(turn);
+  return () => {
+    isCancelled = true;
+  };
+}
+
 export type WatchFiles = (services: LangiumSharedServices, onChange: (change: FileEvent) => void) => void;
 
 export class PacedUpdateHandler extends DefaultDocumentUpdateHandler {
-  private readonly waiting = new Map<string, ReturnType<typeof setTimeout>>();
+  private readonly waiting = new Map<string, Cancel>();
   private lastBuild = 0;
   private started = 0;
   private readonly naming: (data: URI) => URI[];
@@ -43,9 +67,8 @@ export class PacedUpdateHandler extends DefaultDocumentUpdateHandler {
       lock.onRead = () => builder.pause.end();
       builder.isAwaited = () => lock.hasReads;
       builder.onWait = (uri) => {
-        this.flush(uri);
         // After a build that failed, nothing else would build the text before the next key.
-        if (!lock.isBuilding) this.build(uri.toString());
+        if (this.waiting.has(uri.toString()) || !lock.isBuilding) this.buildNewest(uri.toString());
       };
     }
     this.naming = (data) => documentsNaming(services, data);
@@ -60,31 +83,24 @@ export class PacedUpdateHandler extends DefaultDocumentUpdateHandler {
   }
 
   override didChangeContent({ document }: { readonly document: { readonly uri: string } }): void {
-    clearTimeout(this.waiting.get(document.uri));
+    const uri = URI.parse(document.uri).toString();
     if (this.lastBuild < AT_ONCE) {
-      this.build(document.uri);
+      this.buildNewest(uri);
       return;
     }
-    const wait = Math.min(LONGEST_WAIT, this.lastBuild / 2);
-    this.waiting.set(
-      document.uri,
-      setTimeout(() => this.build(document.uri), wait),
-    );
+    const timer = setTimeout(() => this.buildNewest(uri), Math.min(LONGEST_WAIT, this.lastBuild / 2));
+    this.waiting.get(uri)?.();
+    this.waiting.set(uri, () => clearTimeout(timer));
   }
 
   /** Reads the file again, whose text in the editor may not have been saved. */
   didCloseDocument({ document }: { readonly document: { readonly uri: string } }): void {
-    clearTimeout(this.waiting.get(document.uri));
-    this.build(document.uri);
+    this.build(URI.parse(document.uri).toString());
   }
 
-  /** Builds a pending change at once, or all of them, for requests that need the newest text, such as formatting right after the last key. */
-  flush(only?: URI): void {
-    for (const [uri, timer] of this.waiting) {
-      if (only && only.toString() !== URI.parse(uri).toString()) continue;
-      clearTimeout(timer);
-      this.build(uri);
-    }
+  /** Builds the pending changes at once, for requests that need the newest text, such as formatting right after the last key. */
+  flush(): void {
+    for (const uri of this.waiting.keys()) this.build(uri);
   }
 
   /** Clients may refuse to watch files, also if they said that they can. */
@@ -138,7 +154,17 @@ export class PacedUpdateHandler extends DefaultDocumentUpdateHandler {
       .toArray();
   }
 
+  /** A server that is behind first takes in the queued changes, and so skips the obsolete versions of the text. */
+  private buildNewest(uri: string): void {
+    this.waiting.get(uri)?.();
+    this.waiting.set(
+      uri,
+      afterQueuedMessages(() => this.build(uri)),
+    );
+  }
+
   private build(uri: string): void {
+    this.waiting.get(uri)?.();
     this.waiting.delete(uri);
     this.fireDocumentUpdate([URI.parse(uri)], []);
   }

@@ -25,6 +25,7 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { resultExpressions } from '../../runtime/report/table/asked-columns.ts';
 import { datasetsIn } from '../../runtime/training/methods/data/describe-samples.ts';
 import { failureOfRun, type RunFailure } from './failure-of-run.ts';
+import { sampleSearch, withChoicesAtPoints } from './sample-search.ts';
 
 /** Multiplications for all runs of an experiment. */
 const BUDGET = 1e7;
@@ -42,9 +43,9 @@ interface Run {
 
 /** `catalog` has the plugins of the file. */
 export function canTry(experiment: Experiment, catalog: Catalog): boolean {
+  const { axes, repeat } = sampleSearch(experiment);
   return (
-    !experiment.search &&
-    countPoints(experiment.axes) * experiment.repeat <= MAX_RUNS &&
+    countPoints(axes) * repeat <= MAX_RUNS &&
     !resultExpressions(experiment).some((expr) => namesIn(expr).has('diverged')) &&
     !usesTorch(experiment) &&
     !usesPlugins({ version: PLAN_VERSION, experiments: [experiment] }, catalog) &&
@@ -57,19 +58,25 @@ export const tryInThisThread: TryTraining = async (experiment, catalog) =>
 
 /**
  * Sweeps include bad settings on purpose, so all runs must fail. Of compared methods, a written one is reported if all
- * its runs fail at a statement. `cancelled` is described at `WorkLimit`.
+ * its runs fail at a statement or never change the weights. In a search, any failure of it counts, because a bad
+ * setting does not explain a failure over the whole range. `cancelled` is described at `WorkLimit`.
  */
-export function tryTraining(experiment: Experiment, cancelled?: Int32Array): readonly TrialFailure[] {
+export function tryTraining(written: Experiment, cancelled?: Int32Array): readonly TrialFailure[] {
   try {
+    const experiment = withChoicesAtPoints(sampleSearch(written));
     const byMethod = groupBy(runsOf(experiment), ({ spec: { optimizer } }) => (optimizer.body ? optimizer.kind : ''));
     const isCompared = byMethod.size > 1;
     if (isCompared) byMethod.delete('');
-    const trial = { experiment, budget: BUDGET / byMethod.size, needsFault: isCompared, cancelled };
+    const needsFault = isCompared && !written.search;
+    const trial = { experiment, budget: BUDGET / byMethod.size, needsFault, cancelled };
     return [...byMethod].flatMap(([method, runs]) => {
       const failure = runs.every(isAttacked) || runs.some(hasLargeData) ? undefined : failureOfAll(runs, trial);
       if (!failure) return [];
-      const all = `all ${runs.length} runs${isCompared ? ` of \`${method}\`` : ''} fail`;
-      const message = runs.length > 1 ? `${failure.message}, and ${all}` : failure.message;
+      const ofMethod = isCompared ? ` of \`${method}\`` : '';
+      const all = `all ${runs.length} runs${ofMethod}${written.search ? ' across the searched range' : ''} fail`;
+      // Without a statement to mark, only the message can name the method.
+      const single = isCompared && !failure.fault ? `${failure.message} with \`${method}\`` : failure.message;
+      const message = runs.length > 1 ? `${failure.message}, and ${all}` : single;
       return [{ ...failure, message, ...(isCompared && { method }) }];
     });
   } catch {
@@ -105,7 +112,7 @@ function hasLargeData({ spec }: Run): boolean {
 interface Trial {
   readonly experiment: Experiment;
   readonly budget: number;
-  /** Whether only a failure at a statement counts. */
+  /** Whether only a failure at a statement, or unchanged weights, count. */
   readonly needsFault: boolean;
   readonly cancelled: Int32Array | undefined;
 }
@@ -132,8 +139,8 @@ function failureOfAll(
     const result = withWorkLimit(work, () =>
       runPoint({ ...spec, ...(mayEnd && { course: true }), isReplay: true, limit }),
     );
-    const failure = work.isExceeded ? undefined : failureOfRun(result, experiment);
-    if (!failure || (needsFault && !failure.fault)) return undefined;
+    const failure = work.isExceeded ? undefined : failureOfRun(result, experiment, spec.optimizer);
+    if (!failure || (needsFault && !failure.fault && !failure.isStill)) return undefined;
     // The message must not claim more than the mildest failure.
     if (!reported || (failure.isMild && !reported.isMild)) reported = failure;
     left -= Math.max(work.spent / OVERRUN, once + perStep * (result.ok ? (result.metrics.steps ?? step) : step));

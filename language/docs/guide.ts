@@ -268,7 +268,7 @@ value without an edit. \`syncline test FILE\` exits with 1 if a claim does not h
 | wrong | right |
 | --- | --- |
 | \`bandwidth: 25\` | \`bandwidth: 25 GB/s\` |
-| \`25 Gb/s\` | \`25 Gbps\` for bits, \`25 GB/s\` for bytes |
+| \`25 gbps\` | \`25 Gbps\` for bits, \`25 GB/s\` for bytes |
 | \`vary size in [1 MiB]\` | \`vary size = [1 MiB]\` |
 | \`allreduce(64 MiB, pod, ring)\` | \`allreduce 64 MiB on pod using ring\` |
 | \`train ... epochs 10\` | \`train ... for 10 epochs\` |

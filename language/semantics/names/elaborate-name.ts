@@ -3,7 +3,8 @@
 import { AstUtils } from 'langium';
 import { nounOf } from '../../../runtime/api/categories.ts';
 import type { Expr, KindExpr } from '../../../runtime/api/expr.ts';
-import { isCalled, knownNamesOf } from '../../../runtime/api/other-names.ts';
+import type { Issue } from '../../../runtime/api/issue.ts';
+import { hasName, isCalled, knownNamesOf, partsOfKnownName } from '../../../runtime/api/other-names.ts';
 import type { MetricInfo, WatchSpec } from '../../../runtime/api/run.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate, isKindValue } from '../../../runtime/base/expr/evaluate.ts';
 import { exprOfKind, exprOfValue } from '../../../runtime/base/expr/expr-of-value.ts';
@@ -523,13 +524,13 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
     context.report({ ...issue, spot: { node } });
     return BROKEN;
   }
-  const category = expected?.type.is === 'kind' ? expected.type.category : undefined;
+  const category = expected?.type.is === 'kind' ? expected.type.category : datasetMeant(node, context);
   const missing = context.catalog.missing?.(name, category);
   const meant = category
     ? kindsMeantBy(name, category, context.catalog).slice(0, MOST_MEANT)
     : figuresMeant(node, context);
   const unknown = unknownName(category ? nounOf(category) : 'name', name, candidates, missing, meant);
-  const plain = category ? withSafeRespelling(unknown, name, context.catalog) : unknown;
+  const plain = category ? withSafeRespelling(unknown, name, context.catalog) : withSafeMetric(unknown, node, context);
   const isExplained = !category || missing !== undefined || meant.length > 0;
   const found = isExplained ? plain : withCatalogHint(plain, name, placeOf(node, category, context.catalog));
   const issue = withVariantHint(found, name, category, context.catalog);
@@ -540,11 +541,36 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
   const isModel = category === 'problem' && other === 'workload';
   const hint = isModel
     ? `a workload has no data to learn from: simulate its step with \`allreduce ${name} …\`, or use its gradient size with \`workers(8, gradient: ${name})\``
-    : missing === undefined && !other && (isExplained || !issue.data?.isExplained)
+    : missing === undefined && !other && !datasetMeant(node, context) && (isExplained || !issue.data?.isExplained)
       ? orVaried(node, candidates, issue.hint)
       : issue.hint;
   context.report({ ...issue, message, hint, spot: { node }, needsSetup: missing !== undefined });
   return BROKEN;
+}
+
+/** `mnist` among the arguments of a problem is a data set, even where the problem takes something else. */
+function datasetMeant(node: ast.NameReference, { catalog }: Context): 'dataset' | undefined {
+  const call = ast.isArgument(node.$container) ? node.$container.$container : undefined;
+  const type = ast.isCall(call) ? expectationAt(call, catalog)?.type : undefined;
+  const isOfProblem = type?.is === 'kind' && type.category === 'problem';
+  const name = referredName(node);
+  return isOfProblem && catalog.kinds.some((kind) => kind.category === 'dataset' && isCalled(kind, name))
+    ? 'dataset'
+    : undefined;
+}
+
+/** Programs whose names mean exactly our metric. Others differ, for example in counting per GPU. */
+const EXACT_PROGRAMS: readonly string[] = ['nccl-tests', 'NCCL', 'PyTorch'];
+
+/** The fix is safe if the only suggestion is the metric that such a program prints under this name, as `busbw`. */
+function withSafeMetric(issue: Issue, node: ast.NameReference, { catalog }: Context): Issue {
+  const [fix, ...others] = issue.fixes ?? [];
+  const metric = fix && metricsAt(node, catalog).find(({ name }) => name === fix.replacement);
+  const names = (metric?.knownAs ?? [])
+    .map(partsOfKnownName)
+    .flatMap(({ name, program = '' }) => (EXACT_PROGRAMS.includes(program) ? name : []));
+  const isSafe = others.length === 0 && hasName(names, referredName(node));
+  return isSafe ? { ...issue, fixes: [replaceSafelyBy(fix.replacement)] } : issue;
 }
 
 /** Adds to the hint that an unknown name in the operation or in a chart may be an axis whose `vary` line is missing. */

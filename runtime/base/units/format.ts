@@ -14,7 +14,7 @@ export type UnitSystem = ShownUnit | 'GiB' | 'GB/s';
 
 /** The units that each `ShownUnit` stands for, in ascending order. Dollars have their sign in front instead. */
 const SHOWN: ReadonlyMap<string, readonly UnitInfo[]> = new Map([
-  ['bps', UNITS.filter(({ family }) => family === 'bits')],
+  ['bps', UNITS.filter(({ family, isAlias }) => family === 'bits' && !isAlias)],
   ['GB', UNITS.filter(({ family, symbol }) => family === 'decimal' && symbol.endsWith('B'))],
   ['GiB/s', UNITS.filter(({ family, symbol }) => family === 'binary' && symbol.endsWith('/s'))],
   ['GiB', UNITS.filter(({ family, symbol }) => symbol === 'B' || (family === 'binary' && symbol.endsWith('B')))],
@@ -126,7 +126,7 @@ function unitsFor(unit: string, withBits = false): UnitInfo[] {
   if (unit === '') return [];
   let units = unitsByBase.get(unit);
   if (!units) {
-    units = UNITS.filter((u) => baseUnitOf(u.dimension) === unit);
+    units = UNITS.filter((u) => baseUnitOf(u.dimension) === unit && !u.isAlias);
     unitsByBase.set(unit, units);
   }
   return units.filter(

@@ -1,5 +1,5 @@
 /**
- * Unit spellings of other programs and of users: `Gb/s`, `GB/sec`, `TFLOPS`, `MBytes`, `usec`. Each maps to its
+ * Unit spellings of other programs and of users: `Gb/sec`, `GB/sec`, `TFLOPS`, `MBytes`, `usec`. Each maps to its
  * possible units, the most likely first. Some are ambiguous, such as `KB`.
  */
 import { type Dimension, sameDimension } from './dimension.ts';

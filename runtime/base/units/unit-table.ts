@@ -12,6 +12,8 @@ export interface UnitInfo {
   /** The full name, for hover and completion. */
   readonly name: string;
   readonly family: 'decimal' | 'binary' | 'bits' | 'time' | 'percent';
+  /** Another spelling of an earlier unit. Files may write it, but results and completion use the first spelling. */
+  readonly isAlias?: true;
 }
 
 const DECIMAL: readonly (readonly [string, string, number])[] = [
@@ -63,6 +65,10 @@ export const UNITS: readonly UnitInfo[] = [
   ...scaled(DECIMAL, 'B/s', 'bytes per second', BANDWIDTH, 'decimal'),
   ...scaled(BINARY, 'B/s', 'bytes per second', BANDWIDTH, 'binary'),
   ...scaled(DECIMAL, 'bps', 'bits per second', BANDWIDTH, 'bits', 1 / 8),
+  ...[
+    ...scaled(DECIMAL.slice(1), 'b/s', 'bits per second', BANDWIDTH, 'bits', 1 / 8),
+    ...scaled(DECIMAL, 'bit/s', 'bits per second', BANDWIDTH, 'bits', 1 / 8),
+  ].map((unit): UnitInfo => ({ ...unit, isAlias: true })),
   time('ps', 'picoseconds', 1e-12),
   time('ns', 'nanoseconds', 1e-9),
   time('us', 'microseconds', 1e-6),

@@ -29,12 +29,13 @@ export function candidatesInForms(
 ): readonly CandidateInForm[] {
   const sides = forms.map(({ shape }) => shape.grid?.dims.join(' x '));
   return forms.flatMap((network, form) => {
-    const name = sides[form] && sides.indexOf(sides[form]) === form ? sides[form] : `form ${form + 1}`;
+    const name = sides[form] && sides.indexOf(sides[form]) === form ? sides[form] : undefined;
+    const where = name ? `on ${name}` : `with ranks in another order${form > 1 ? ` (${form})` : ''}`;
     const inForm = ({ withChunks, ...one }: AlgorithmCandidate): CandidateInForm => ({
       ...one,
       ...(form > 0 && { form }),
       // A library has the same names on every network.
-      ...(form > 0 && !one.protocol && { label: `${one.label ?? one.algorithm.label} on ${name}` }),
+      ...(form > 0 && !one.protocol && { label: `${one.label ?? one.algorithm.label} ${where}` }),
       ...(withChunks && {
         withChunks: (nChunks) => {
           const other = withChunks(nChunks);

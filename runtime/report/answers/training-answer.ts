@@ -2,12 +2,14 @@
 
 import type { Note } from '../../api/note.ts';
 import type { Experiment } from '../../api/plan.ts';
-import type { Direction } from '../../api/run.ts';
+import type { Direction, SummaryRecord } from '../../api/run.ts';
 import type { Statement } from '../../api/statement.ts';
 import { answerNote } from '../../base/notes/note.ts';
 import { extent } from '../../base/numbers/extent.ts';
 import { sampleMean } from '../../base/numbers/sample-mean.ts';
 import { andList } from '../../base/text/and-list.ts';
+import { formatQuantity, withCommas } from '../../base/units/format.ts';
+import { curveOf, samplesIn } from '../statistics/curves.ts';
 import { risenLoss } from '../cautions/risen-loss.ts';
 import { hasChartOverSteps } from '../charts/chart-samples.ts';
 import { type Comparison, TEST_ACCURACY } from '../comparison/compare.ts';
@@ -139,7 +141,7 @@ function nearest({ points, target, results }: Training): Words {
   );
 }
 
-/** `falls from 2.3 to 0.4`, for the only point. `undefined` if its first value was not stored. */
+/** `falls from 2.3 to 0.4`, for the only point. `undefined` if its first value was not stored, or it ends where it began. */
 function changeOf({
   points: [point],
   target: { metric, unit },
@@ -147,8 +149,21 @@ function changeOf({
   const first = firstValueOf(point, metric);
   const last = meanOf(point, metric);
   if (first === undefined || last === undefined) return undefined;
-  const [from, to] = [first, last].map((value) => rounded(value, unit));
-  return from === to ? `stays at ${to}` : `${last < first ? 'falls' : 'rises'} from ${from} to ${to}`;
+  if (point.runs.every((run) => isConstant(run, metric))) return `stays at ${rounded(last, unit)}`;
+  // The first value is a stored sample, which has only these digits.
+  for (let digits = 3; digits <= STORED_DIGITS; digits++) {
+    const [from, to] = [first, last].map((value) => withCommas(formatQuantity(value, unit, digits)));
+    if (from !== to) return `${last < first ? 'falls' : 'rises'} from ${from} to ${to}`;
+  }
+  return undefined;
+}
+
+const STORED_DIGITS = 6;
+
+function isConstant(run: SummaryRecord, metric: string): boolean {
+  const curve = curveOf(run);
+  const values = [...((curve && samplesIn(curve, metric)) ?? []), run.metrics[metric]];
+  return new Set(values.map((value) => value?.toPrecision(STORED_DIGITS))).size === 1;
 }
 
 function firstValueOf({ runs }: FinishedPoint, metric: string): number | undefined {

@@ -25,12 +25,14 @@ import { roundsPerStep } from './rounds-per-step.ts';
 import { testSelection } from './test-selection.ts';
 import { testValues } from './test-values.ts';
 import { timeShares } from './time-shares.ts';
+import { unchangedWeights } from './unchanged-weights.ts';
 
 /** Cautions with the same place are worded in this order. */
 export const CAUTIONS: Readonly<Record<string, Caution>> = {
   nonFiniteLoss,
   divergence,
   risenLoss,
+  unchangedWeights,
   narrowLead,
   mixedLosses,
   lossFunctions,

@@ -56,9 +56,13 @@ function riseOf(
     return values.every((value) => value !== null) ? { step, value: mean(values) } : [];
   });
   if (samples.length < 2) return undefined;
-  const start = reboundOf(samples, isRandom) ?? (endsAboveStart(samples, isRandom) ? samples[0] : undefined);
+  const start = startOfRise(samples, isRandom);
   return start && [start, samples[samples.length - 1]];
 }
+
+/** The sample from which a loss has risen, if it has. Answers and trial runs share this rule. */
+export const startOfRise = (samples: readonly Sample[], isRandom: boolean): Sample | undefined =>
+  reboundOf(samples, isRandom) ?? (endsAboveStart(samples, isRandom) ? samples[0] : undefined);
 
 const valuesOf = (samples: readonly Sample[]): number[] => samples.map(({ value }) => value);
 const lastValues = (samples: readonly Sample[]): number[] => valuesOf(samples.slice(1).slice(-LAST_SAMPLES));
@@ -100,7 +104,7 @@ function largestFall(values: readonly number[]): number {
 }
 
 /** Finds small rises too, as from a wrong sign. */
-export function endsAboveStart(samples: readonly Sample[], isRandom: boolean): boolean {
+function endsAboveStart(samples: readonly Sample[], isRandom: boolean): boolean {
   const start = samples[0].value;
   const rise = min(lastValues(samples)) - start;
   if (!(rise > MIN_RISE * Math.abs(start))) return false;

@@ -56,11 +56,11 @@ export function passedBitsOrBytes(argument: Origin, param: string, catalog: Cata
 
 function unusualRate(node: ast.Quantity, param: string | undefined): Issue | undefined {
   const quantity = parseQuantity(node.text ?? '');
-  const habit =
-    quantity && HABITS.find(({ written, amounts }) => quantity.unit.symbol === written && amounts.has(quantity.amount));
+  const symbol = quantity?.unit.symbol.replace(/b(?:it)?\/s$/, 'bps');
+  const habit = quantity && HABITS.find(({ written, amounts }) => symbol === written && amounts.has(quantity.amount));
   if (!quantity || !habit || (habit.param && habit.param !== param)) return undefined;
   const { written, usual, what } = habit;
-  const meant = `${amountText(node, written)} ${usual}`;
+  const meant = `${amountText(node, quantity.unit.symbol)} ${usual}`;
   const same = sameRate(quantity, usual);
   const message = `\`${node.text}\` is ${same}: ${what} with that number are usually specified in ${usual}`;
   const hint = `did you mean \`${meant}\`?`;

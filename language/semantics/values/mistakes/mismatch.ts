@@ -6,6 +6,7 @@
 import { withArticle } from '../../../../runtime/api/categories.ts';
 import type { Catalog } from '../../../../runtime/api/descriptor.ts';
 import type { Issue } from '../../../../runtime/api/issue.ts';
+import { isRequired } from '../../../../runtime/api/statement-kinds.ts';
 import { baseUnitOf } from '../../../../runtime/base/units/dimension.ts';
 import { parseQuantity } from '../../../../runtime/base/units/quantity.ts';
 import { meaningsFor } from '../../../../runtime/base/units/unit-spellings.ts';
@@ -15,7 +16,7 @@ import { sourceText } from '../../context.ts';
 import type { Expectation } from '../../expectation.ts';
 import { missingUnit, orList, replaceBy, replaceLikelyBy, replaceSafelyBy, wrongType } from '../../issues.ts';
 import { vectorHint } from '../../methods/vector-hints.ts';
-import { fits, isNumber, numberOf, PURE_NUMBER, type Type } from '../../types.ts';
+import { describeType, fits, isNumber, numberOf, PURE_NUMBER, type Type } from '../../types.ts';
 import { kindsSpelled, OTHER_MODEL, replaceByKinds } from './kinds-called.ts';
 import { unitsNearby } from './units-nearby.ts';
 
@@ -49,11 +50,15 @@ export function mismatch(
   if (option && Object.hasOwn(type.words, option))
     return { ...issue, hint: `write \`${option}\``, fixes: [replaceLikelyBy(option)] };
   const other = found.is === 'kind' && Object.entries(owner?.params ?? {}).find(([, { of }]) => of === found.category);
-  if (other)
-    return {
-      ...issue,
-      hint: `pass ${withArticle(found.category)} as the argument \`${other[0]}\`, as in \`${other[0]}: ${sourceText(node)}\``,
-    };
+  if (other) {
+    const advice = `pass ${withArticle(found.category)} as the argument \`${other[0]}\``;
+    // Renaming the argument would leave a required parameter without a value.
+    const hint =
+      param && isRequired(param)
+        ? `${advice}, and ${describeType(type)} here`
+        : `${advice}, as in \`${other[0]}: ${sourceText(node)}\``;
+    return { ...issue, hint };
+  }
   const bare = ast.isText(node) ? withoutQuotes(node, type, catalog) : undefined;
   if (bare !== undefined)
     return {

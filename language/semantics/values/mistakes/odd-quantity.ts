@@ -1,5 +1,5 @@
 /**
- * Explains numbers and quantities in a spelling that the language does not have, such as `200 Gb/s` or `1,024`. The
+ * Explains numbers and quantities in a spelling that the language does not have, such as `200 Gb/sec` or `1,024`. The
  * unit depends on what the place takes: `TFLOPS` is a rate for an accelerator and an amount elsewhere.
  */
 
@@ -54,7 +54,7 @@ export function oddQuantity(node: ast.Quantity | ast.NumberLiteral, catalog: Cat
 }
 
 /**
- * `usec`, `Gbit/s` and `Gb/s` name one unit. Other spellings with `b`, such as `gbps`, `GBps` and `Mb`, are written for
+ * `usec`, `Gbits/s` and `Gb/sec` name one unit. Other spellings with `b`, such as `gbps`, `GBps` and `Mb`, are written for
  * bits and for bytes, and a prefix alone is decimal or binary.
  */
 const hasOneMeaning = (word: string): boolean =>

@@ -90,7 +90,7 @@ const HOLDS: Readonly<Record<string, (difference: number) => boolean>> = {
 
 /** A filter in lower case may also spell its units so. Otherwise the case matters: `Gb/s` is not `GB/s`. */
 const unitNamed = (symbol: string): UnitInfo | undefined =>
-  findUnit(symbol) ?? UNITS.find((unit) => unit.symbol.toLowerCase() === symbol);
+  UNITS.find((unit) => unit.symbol.toLowerCase() === symbol) ?? findUnit(symbol);
 
 /** In base units; `NaN` unless `wanted` is a number, or a quantity that can be compared with one in `baseUnit`. */
 export function numberIn(wanted: string, baseUnit = ''): number {

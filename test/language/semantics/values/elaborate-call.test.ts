@@ -123,7 +123,7 @@ describe('values of parameters', () => {
   it('a kind that belongs to another parameter', () =>
     expectIssues(`
       optimizer a = sgd(lr: cosine(500))
-                            ^^^^^^^^^^^ type/mismatch found a schedule; pass a schedule as the argument \`schedule\`, as in \`schedule: cosine(500)\`
+                            ^^^^^^^^^^^ type/mismatch found a schedule; pass a schedule as the argument \`schedule\`, and a plain number here
     `));
 
   it('of the wrong type', () =>

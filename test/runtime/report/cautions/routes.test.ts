@@ -59,6 +59,12 @@ const WITNESSES: Readonly<Record<string, Study>> = {
   },
   divergence: { ...QUADRATIC, rates: [5, 10] },
   risenLoss: { ...QUADRATIC, rates: [0.21, 0.22] },
+  unchangedWeights: {
+    ...QUADRATIC,
+    declarations: 'optimizer floored(lr: positive) {\nx -= lr * floor(abs(gradient) / 1e6)\n}',
+    methods: ['sgd(lr)', 'floored(lr)'],
+    rates: [0.01, 0.1],
+  },
   narrowLead: { ...QUADRATIC, methods: ['sgd(lr)', 'sgd(1.01 * lr, weightDecay: 1e-9)'], rates: [0.01, 0.1] },
   mixedLosses: {
     run: 'train method with sgd(lr) for 5 steps',
