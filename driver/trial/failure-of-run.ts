@@ -1,9 +1,12 @@
 /** Says how one trial run has failed, from its result. */
 import type { TrialFailure } from '../../language/background/trial-issues.ts';
+import type { KindValue } from '../../runtime/api/expr.ts';
+import type { Note } from '../../runtime/api/note.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { LARGE_LABELS } from '../../runtime/base/notes/data-note.ts';
 import { NOT_FINITE } from '../../runtime/base/notes/non-finite-loss.ts';
 import { notesOf } from '../../runtime/base/notes/note.ts';
+import { UNCHANGED_WEIGHTS } from '../../runtime/base/notes/unchanged-weights.ts';
 import { formatExponential, withCommas } from '../../runtime/base/units/format.ts';
 import type { PointResult } from '../../runtime/operations/point-result.ts';
 import { rounded } from '../../runtime/report/answers/words.ts';
@@ -11,9 +14,6 @@ import { startOfRise } from '../../runtime/report/cautions/risen-loss.ts';
 import { targetOf } from '../../runtime/report/question/training-target.ts';
 import { NO_MESSAGES } from '../../runtime/training/loop/measure-training.ts';
 import { MIN_STEPS_FOR_PROGRESS } from '../../runtime/training/loop/observers/unchanged-weights.ts';
-import { UNCHANGED_WEIGHTS } from '../../runtime/base/notes/unchanged-weights.ts';
-import type { Note } from '../../runtime/api/note.ts';
-import type { KindValue } from '../../runtime/api/expr.ts';
 import { MEMORY_CODE } from '../../runtime/training/methods/check-memory.ts';
 
 export interface RunFailure extends TrialFailure {
@@ -28,7 +28,11 @@ type Finished = Extract<PointResult, { readonly ok: true }>;
 /** These failures depend on the machine. */
 const MEMORY_CODES: readonly string[] = ['run/memory', MEMORY_CODE];
 
-export function failureOfRun(result: PointResult, experiment: Experiment, optimizer: KindValue): RunFailure | undefined {
+export function failureOfRun(
+  result: PointResult,
+  experiment: Experiment,
+  optimizer: KindValue,
+): RunFailure | undefined {
   if (!result.ok) {
     const { code, message, kept } = result.failure;
     return MEMORY_CODES.includes(code) ? undefined : { message, part: 'optimizer', fault: kept?.fault };

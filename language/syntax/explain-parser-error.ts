@@ -382,7 +382,7 @@ function squareBrackets({ found, previous, rule, text }: SyntaxSpot): SyntaxIssu
   if (!/^(\[|,)$/.test(previous.image)) return undefined;
   const message = `expected the name of an axis, found ${describe(found)}`;
   const hint = /^\s*(topology|algorithm|problem|optimizer|allreduce|train|vary)\b/.test(lineBefore(text, found))
-    ? 'arguments are written in round brackets, as in `torus(8, 8)`'
+    ? 'arguments are written in round brackets, as in `workers(8)`'
     : 'square brackets read a result at another point of the sweep, as in `time[size: 1 MiB]`';
   return simpleError('syntax', message, hint);
 }

@@ -38,7 +38,8 @@ export function unitsLike(word: string): readonly string[] {
   if (word.length < 2 || /T\/s$/.test(word)) return [];
   const letters = (text: string): string => [...text].sort().join('');
   // The first letter is the prefix; another one would change the amount.
-  return UNITS.filter(({ isAlias }) => !isAlias).map((unit) => unit.symbol)
+  return UNITS.filter(({ isAlias }) => !isAlias)
+    .map((unit) => unit.symbol)
     .filter((symbol) => symbol[0] === word[0] && Math.abs(symbol.length - word.length) <= 1)
     .filter(
       (symbol) =>

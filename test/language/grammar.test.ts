@@ -91,7 +91,24 @@ describe('numbers and quantities', () => {
       'μ',
       'm',
     ];
-    const names = ['B', 'B/s', 'b', 'bps', 'b/s', 'bit/s', 's', 'min', 'h', 'Hz', 'FLOPs', 'FLOP', 'FLOP/s', 'FLOPS', '%', 'd'];
+    const names = [
+      'B',
+      'B/s',
+      'b',
+      'bps',
+      'b/s',
+      'bit/s',
+      's',
+      'min',
+      'h',
+      'Hz',
+      'FLOPs',
+      'FLOP',
+      'FLOP/s',
+      'FLOPS',
+      '%',
+      'd',
+    ];
     const taken = letters
       .flatMap((prefix) => names.map((name) => prefix + name))
       .filter((unit) => terminal.test(`1 ${unit}`));

@@ -26,7 +26,7 @@ const experiment = (...lines: readonly string[]): string => `experiment e {\n${l
 const DECLARATIONS: Readonly<Record<string, string>> = {
   'Ring(8, bandwidth: 50 GBps)': 'ring(8, bandwidth: 50 GB/s)',
   'switch(8, bandwidth: 25 GB/sec)': 'switched(8, bandwidth: 25 GB/s)',
-  'switched(8, bandwidth: 400 Gbit/s, latency: 5 usec)': 'switched(8, bandwidth: 400 Gbps, latency: 5 us)',
+  'switched(8, bandwidth: 400 Gbits/s, latency: 5 usec)': 'switched(8, bandwidth: 400 Gbps, latency: 5 us)',
   'torus(8x8, bandwidth: 100 GbE)': 'torus(8, 8, bandwidth: 100 Gbps)',
   'torus(8, 8, bandwidth: 16 GByte/s)': 'torus(8, 8, bandwidth: 16 GB/s)',
   'torus(8, 8, bandwidth: 1,000 MB/s)': 'torus(8, 8, bandwidth: 1_000 MB/s)',

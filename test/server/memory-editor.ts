@@ -25,6 +25,8 @@ export interface MemoryEditor {
   positionAt(offset: number): { readonly line: number; readonly character: number };
   /** The newest. */
   diagnostics(): readonly Diagnostic[];
+  /** How often the server has sent the diagnostics of an open file. */
+  nPublished(): number;
   /** Errors in the log of the editor, and failed requests. */
   readonly errors: string[];
   /** Requests of the server that are refused. */
@@ -82,6 +84,7 @@ async function connected(
   let uri = '';
   let version = 0;
   let nFiles = 0;
+  let nPublished = 0;
   client.onRequest((method, params) => {
     if (refused.has(method)) throw new Error(`this editor has no ${method}`);
     const { items } = (params ?? {}) as { readonly items?: readonly unknown[] };
@@ -91,7 +94,9 @@ async function connected(
     if (type === 1) errors.push(message);
   });
   client.onNotification('textDocument/publishDiagnostics', (sent: { uri: string; diagnostics: Diagnostic[] }) => {
-    if (sent.uri === uri) found = sent.diagnostics;
+    if (sent.uri !== uri) return;
+    found = sent.diagnostics;
+    nPublished++;
   });
   client.listen();
   await client.sendRequest('initialize', { processId: null, rootUri: null, capabilities });
@@ -136,6 +141,7 @@ async function connected(
     uri: () => uri,
     positionAt,
     diagnostics: () => found,
+    nPublished: () => nPublished,
     errors,
     refused,
     close: () => client.dispose(),

@@ -169,7 +169,9 @@ describe('typing with completion', () => {
       await page.locator('.squiggly-error').waitFor({ state: 'hidden' });
       await warning.waitFor();
       await workbench.command('Go to Next Problem (Error, Warning, Info)');
-      await page.locator('.marker-widget', { hasText: 'in a trial run, the loss stays at 0.5' }).waitFor();
+      await page
+        .locator('.marker-widget', { hasText: 'in a trial run, the first six digits of the loss never change' })
+        .waitFor();
       await workbench.shoot('typing-trial-run');
       await page.keyboard.press('Escape');
     });

@@ -13,7 +13,8 @@ export interface TableUnit {
 /** Possible meanings of a unit, the most likely first: `KB` is 1000 or 1024 bytes. Empty for other words. */
 export function unitsMeant(text: string): readonly TableUnit[] {
   const unit = findUnit(text);
-  if (unit) return [{ symbol: unit.symbol, times: 1 }];
+  // Other programs also write `kb/s` for bytes, which `unitsMeantBy` knows.
+  if (unit && !unit.isAlias) return [{ symbol: unit.symbol, times: 1 }];
   const [meant, ...others] = unitsMeantBy(text);
   if (!meant) return [];
   const sizeOf = ({ unit: { factor }, times }: MeantUnit): number => factor * times;

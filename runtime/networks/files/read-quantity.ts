@@ -38,7 +38,8 @@ export function quantityIn(value: unknown, dimension: Dimension): number | undef
 
 function amountIn(text: string, dimension: Dimension): number | undefined {
   const found = parseQuantity(text);
-  return found && sameDimension(found.unit.dimension, dimension) ? found.value : undefined;
+  // Other programs also write `kb/s` for bytes, which `withOurUnit` knows.
+  return found && !found.unit.isAlias && sameDimension(found.unit.dimension, dimension) ? found.value : undefined;
 }
 
 /** Converts the unit to the spelling of the language. Ambiguous units stay unchanged. */

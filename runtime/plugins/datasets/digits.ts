@@ -32,6 +32,7 @@ hidden neurons above 0.85.`,
     },
   ],
   examples: ['digits'],
+  calledElsewhere: ['mnist'],
   shape: () => ({ nSamples: 800, nFeatures: N_PIXELS, nClasses: DIGITS.length }),
   build: () => {
     const nSamples = DIGITS.length * PER_DIGIT;

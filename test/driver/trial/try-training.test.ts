@@ -160,13 +160,20 @@ function truthsOf(plan: Experiment): readonly (readonly string[])[] {
     if (diverged)
       return ['are NaN from', 'are infinite from', 'diverge at'].map((what) => `the weights ${what} step ${steps}`);
     if (hasNonFiniteLoss(result)) return ['the final loss is NaN', 'the final loss is infinite'];
-    const first = Number((result.kept?.trace ?? result.kept?.course)?.values.loss[0]);
+    const history = (result.kept?.trace ?? result.kept?.course)?.values.loss ?? [];
+    const first = Number(history[0]);
     const [from, to] = [rounded(first), rounded(Number(loss))];
     return [
       ...(result.notes?.some((note) => note.includes('never communicated'))
         ? [`the workers never communicate in ${steps} steps`]
         : []),
-      ...(from === to ? [`the loss stays at ${from} in all ${steps} steps`] : []),
+      ...(result.notes?.some((note) => note.includes('never changed')) && from === to
+        ? [`the weights never change in ${steps} steps`]
+        : []),
+      ...(first.toPrecision(6) === Number(loss).toPrecision(6)
+        ? [`the first six digits of the loss never change in ${steps} steps`]
+        : []),
+      ...(Number(loss) > Math.min(...history.map(Number)) ? [`the loss rebounds to ${to} at step ${steps}`] : []),
       ...(Number(loss) > first ? [`the loss rises from ${from} to ${to} in ${steps} steps`] : []),
     ];
   });
@@ -186,7 +193,10 @@ describe('a failure of a trial run', () => {
             truths.every((ofRun) => ofRun.length > 0),
             `${message}, but a real run is healthy`,
           );
-          assert.ok(truths.flat().includes(message.replace(/, and all \d+ runs fail$/, '')), `${message}: ${truths}`);
+          const claim = message
+            .replace(/, and all \d+ runs fail$/, '')
+            .replace(/rises from \S+ at step \S+/, 'rebounds');
+          assert.ok(truths.flat().includes(claim), `${message}: ${truths}`);
         }
       }),
       { numRuns },

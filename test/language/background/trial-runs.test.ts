@@ -45,7 +45,7 @@ describe('a trial run', () => {
 
   it('reports a loss that stays, rises or is NaN only if it reaches the last step', async () => {
     const failures = [
-      ['quadratic([1]) with sgd(1e-12)', 'the loss stays at 0.5 in all 40 steps'],
+      ['quadratic([1]) with sgd(1e-12)', 'the first six digits of the loss never change in 40 steps'],
       ['quadratic([1]) with growing', 'the loss rises from 0.5 to 0.542 in 40 steps'],
       ['counts with sgd(0.0001)', 'the final loss is NaN'],
     ];
@@ -89,8 +89,61 @@ describe('a trial run', () => {
     assert.deepEqual(await codesOf(sweep('vary lr = [10, 20]')), ['train/trial']);
     assert.deepEqual(await codesOf(sweep('vary lr = [10, 0.1]')), []);
     assert.deepEqual(await codesOf(sweep('vary lr = [10, 20]\nexpect diverged == 1')), []);
-    assert.deepEqual(await codesOf(sweep('search lr = 10 .. 20 log\nminimize loss within 4 runs')), []);
   });
+
+  it('reports a search only if its lowest, middle and highest values fail', async () => {
+    const gapped = (rate: number) => `optimizer gapped(lr: positive) {
+      x -= lr * gradient * sqrt(1 - 2 * min(1, abs(lr - ${rate}) * 1e6) + 0 * norm(gradient))\n}`;
+    const search = (rate: number, values: string) =>
+      codesOf(`${gapped(rate)}\nexperiment e {
+        train quadratic([1]) with gapped(lr) for 20 steps\nsearch lr = ${values}\nminimize loss within 4 runs\n}`);
+    for (const values of ['0.01 .. 1 log', '[1, 0.01, 0.3, 0.1, 0.03]']) {
+      for (const healthy of [0.01, 0.1, 1]) assert.deepEqual(await search(healthy, values), [], `${healthy}`);
+      assert.deepEqual(await search(0.3, values), ['train/trial']);
+    }
+  });
+
+  it('tries each method of a search with the searched values', async () => {
+    for (const word of ['vary', 'search']) {
+      const text = (values: string) => `${DOUBLING}experiment e {
+        train quadratic([1]) with method for 50 steps
+        search lr = ${values}\n${word} method = [adam(lr), doubling(lr)]\nminimize loss within 4 runs\n}`;
+      assert.deepEqual(await codesOf(text('10 .. 1000 log')), ['train/trial']);
+      assert.deepEqual(await codesOf(text('0.1 .. 1000 log')), []);
+    }
+  });
+
+  it('reports a written method that never changes the weights beside another one', async () => {
+    const text = (factor: string) => `optimizer scaled {\n  x -= 0.1 * ${factor} * gradient\n}
+      experiment e {\n  train softmaxRegression(iris) with method for 20 steps\n  vary method = [sgd(0.1), scaled]\n}`;
+    const { issues } = await analyze(text('norm(x)'), tryInThisThread);
+    assert.deepEqual(
+      issues.map(({ message }) => message),
+      ['in a trial run, the weights never change in 20 steps with `scaled`'],
+    );
+    assert.deepEqual(await codesOf(text('(if step == 19 then 1 else 0)')), []);
+  });
+
+  it('reports a noisy loss far above its start, as the run does', () =>
+    expectTried(`
+      experiment e { train softmaxRegression(digits, batch: 16) with adam(3e4) across workers(4) for 200 steps }
+                                                                     ^^^^^^^^^ warning train/trial the loss rises from 2.3 to
+    `));
+
+  it('is silent if the loss falls only in its later digits', () =>
+    expectTried(`
+      problem offset {
+        state w = [3, -2]
+        loss = 10000 + sum(w ^ 2) / 2
+      }
+      experiment e { train offset with sgd(0.1) for 100 steps }
+    `));
+
+  it('names a weight decay that makes the weights grow', () =>
+    expectTried(`
+      experiment e { train softmaxRegression(iris) with adamw(0.001, weightDecay: 1e4) for 200 steps }
+                                                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning train/trial \`lr\` times \`weightDecay\` is 10
+    `));
 
   it('is silent if a baseline fails under an attack', async () => {
     const text = (team: string) =>

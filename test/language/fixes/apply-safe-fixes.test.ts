@@ -55,7 +55,7 @@ const SAFE: readonly (readonly [place: Place, written: string, fixed: string])[]
   [top, 'optimizer o = sgd(lr = 0.1, schedule=constantRate)', 'optimizer o = sgd(lr: 0.1, schedule: constantRate)'],
   [top, 'topology t = H100(nodes=2)', 'topology t = h100(nodes: 2)'],
   [top, 'workers w = workers(4, accelerator=None)', 'workers w = workers(4)'],
-  [link, '100 Gb/s, latency=5 usec', '100 Gbps, latency: 5 us'],
+  [link, '100 Gb/sec, latency=5 usec', '100 Gbps, latency: 5 us'],
 ];
 
 const UNSAFE: readonly (readonly [place: Place, written: string])[] = [

@@ -49,8 +49,8 @@ describe('a misspelt unit', () => {
 
   it('is one message, on all of its characters', () =>
     expectIssues(`
-      topology a = ring(8, bandwidth: 16 Gbit/s, latency: 5 apples)
-                                         ^^^^^^ unit/unknown \`Gbit/s\` is not a unit; did you mean \`Gbps\`?
+      topology a = ring(8, bandwidth: 16 GBit/s, latency: 5 apples)
+                                         ^^^^^^ unit/unknown \`GBit/s\` is not a unit; did you mean \`Gbps\`?
                                                             ^^^^^^ unit/unknown units are spelled as in \`64 MiB\`, \`16 GB/s\`, \`150 ns\`
       let b = 5 apples
                 ^^^^^^ unit/unknown units are spelled as in \`64 MiB\`, \`16 GB/s\`, \`150 ns\`

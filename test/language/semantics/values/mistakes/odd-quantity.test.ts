@@ -19,9 +19,7 @@ const UNITS: Readonly<Record<Place, Readonly<Record<string, readonly number[]>>>
     'Gbytes/s': [GB],
     'MBytes/sec': [MB],
     'gigabytes/second': [GB],
-    'Gb/s': [GB / 8],
     'Gb/sec': [GB / 8],
-    'Gbit/s': [GB / 8],
     'GBit/s': [GB / 8],
     'Mbits/sec': [MB / 8],
     gbps: [GB / 8],
@@ -154,8 +152,8 @@ describe('quantities in other notations', () => {
 
   it('cause one message each, at the wrong word', () =>
     expectIssues(`
-      topology a = ring(4, bandwidth: 200 Gb/s, latency: 5 usec)
-                                          ^^^^ unit/unknown \`Gb/s\` is not a unit; did you mean \`Gbps\`?
+      topology a = ring(4, bandwidth: 200 GBps, latency: 5 usec)
+                                          ^^^^ unit/unknown \`GBps\` is not a unit; did you mean \`GB/s\`?
                                                            ^^^^ unit/unknown did you mean \`us\`?
       workload b = transformer(12, 768, accelerator: throughput(312 TFLOPS))
                                                                     ^^^^^^ unit/unknown did you mean \`TFLOP/s\`?
