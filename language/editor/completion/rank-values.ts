@@ -3,6 +3,7 @@ import { AstUtils } from 'langium';
 import { CompletionItemKind } from 'vscode-languageserver';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import * as ast from '../../generated/ast.ts';
+import { bodyAround } from '../../semantics/bodies/body-locals.ts';
 import { referredName } from '../../semantics/names/referred-name.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import { type Offer, RANK } from './offer.ts';
@@ -14,6 +15,9 @@ export const USUAL_FUNCTIONS = [
   ...['sqrt', 'norm', 'sum', 'max', 'min', 'abs', 'exp', 'dot', 'zeros', 'normal', 'log2', 'length'],
 ];
 
+/** The loss of a problem begins with its data. */
+const USUAL_IN_PROBLEMS = ['features', 'labels', ...USUAL_FUNCTIONS];
+
 /** What papers report of a training. Other metrics follow in the order of the results. */
 const USUAL_METRICS = ['loss', 'testAccuracy', 'accuracy', 'wallClock', 'steps', 'consensusError', 'bytesSent'];
 
@@ -22,10 +26,11 @@ export function rankValues(offers: readonly Offer[], node: ast.NameReference, ca
   const distances = distancesOfNames(node);
   const listed = listedBeside(node);
   const isTraining = AstUtils.getContainerOfType(node, ast.isExperiment)?.statements.some(ast.isTrain);
+  const usualFunctions = bodyAround(node)?.category === 'problem' ? USUAL_IN_PROBLEMS : USUAL_FUNCTIONS;
   return offers.map((offer) => {
     const { label, type, kind } = offer;
     const distance = distances.get(label);
-    const usual = USUAL_FUNCTIONS.indexOf(label);
+    const usual = usualFunctions.indexOf(label);
     const isUnlikely = (type !== undefined && !isLikely(type)) || listed.includes(label);
     if (isUnlikely) return { ...offer, rank: RANK.unlikely, order: offer.rank };
     if (kind === CompletionItemKind.Field && distance !== undefined)

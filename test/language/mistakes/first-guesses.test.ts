@@ -1,6 +1,6 @@
 /** What users of PyTorch and NCCL write first gets one error, and a safe fix if it has one meaning. */
 import assert from 'node:assert/strict';
-import { complete } from '../editor/editor-harness.ts';
+import { complete, labels } from '../editor/editor-harness.ts';
 import { analyze, expectIssues } from '../marks.ts';
 
 const inExperiment = (...lines: readonly string[]): string => `experiment e {\n${lines.join('\n')}\n}`;
@@ -54,6 +54,11 @@ describe('first guesses', () => {
                                                                  ^^^^^^^^^^^^^^^ warning argument/no-effect only for an all-reduce
       experiment used { allreduce 1 MiB on h100(2) using nccl(algorithm: Tree) }
     `));
+
+  it('find `features` early in the completion of a problem', async () => {
+    const loss = 'problem own(data: dataset) {\n  state w = zeros(4)\n  let rows = |\n}';
+    assert.ok((await labels(loss)).slice(0, 10).includes('features'));
+  });
 
   it('complete a written optimizer with its required arguments', async () => {
     const items = await complete(
