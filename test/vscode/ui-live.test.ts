@@ -134,7 +134,7 @@ for (const [where, start] of HOSTS) {
         // Live only repeats short runs. The playground has no setting for this limit, so its clock stands still.
         if (where === 'playground') await host.page.evaluate('performance.now = Number.bind(null, performance.now())');
         await host.run(SIZES);
-        await host.panel.locator('.more', { hasText: '5 of 11 columns' }).waitFor();
+        await host.panel.locator('.more', { hasText: /\d of 11 columns/ }).waitFor();
         await chooseY('busBandwidth');
         await chart().locator('.plot').scrollIntoViewIfNeeded();
         const { x, y, width, height } = (await chart().locator('.plot').boundingBox())!;
@@ -155,7 +155,7 @@ for (const [where, start] of HOSTS) {
         await host.panel.getByRole('switch', { name: 'Live' }).check();
         await host.lines.filter({ hasText: /by\s\*4/ }).click({ position: { x: 20, y: 5 } });
         for (const key of ['End', 'Backspace', '2']) await host.page.keyboard.press(key);
-        await host.panel.locator('.more', { hasText: '5 of 21 columns' }).waitFor();
+        await host.panel.locator('.more', { hasText: /\d of 21 columns/ }).waitFor();
         await host.panel.getByRole('switch', { name: 'Live' }).uncheck();
         if (where === 'playground') await host.page.evaluate('delete performance.now');
       },

@@ -92,10 +92,11 @@ describe('the length of a run', () => {
       experiment e { train p with sgd(0.5, schedule: stepDecay(30)) for 90 epochs }
                                                                ^^ warning train/run-length multiply by 50`));
 
-  it('may end before a period at some points, and may leave a constant tail', () =>
+  it('gets a warning at a point that ends before its period, but may leave a constant tail', () =>
     expectIssues(`
       experiment periods {
         train softmaxRegression(iris) with localSgd(0.1, period, cosine(60, end: 0.1)) across workers(4) for 100 steps
+                                                         ^^^^^^ warning train/run-length at period = 1000
         vary period = [1, 10, 1000]
       }`));
 
