@@ -63,8 +63,11 @@ export async function workingFixes<F extends TriedFix>(
     const isExact = fix.isCertain || fix.isAmbiguous;
     // Only a text that parses confirms the guess that a keyword was missing.
     const guessesWord = issue.code === 'syntax' && fix.edits.every((edit) => insertsWord(edit, document));
+    // A bracket can close at several places of a formula. If the algorithm then fails its proof, this was the wrong one.
+    const guessesPlace = issue.code === 'syntax' && fix.edits.some(({ newText }) => newText.endsWith(')'));
     const isCaused = ({ code, start, hasLikelyFix }: Located): boolean =>
       code.endsWith('/duplicate') ||
+      (guessesPlace && code === 'algorithm/incorrect') ||
       (code === 'syntax' && (guessesWord || !hasLikelyFix) && !isExact) ||
       // An exact fix can copy text that has a second mistake, as in `g ** 2 if c else g`.
       (isWritten(start) &&

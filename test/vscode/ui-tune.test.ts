@@ -47,7 +47,7 @@ describe('Tune each method', () => {
       await button.click();
       await cancel();
       await shoot('cancelled');
-      await copies.click();
+      await copies.click({ position: { x: 20, y: 5 } });
       await page.keyboard.press('Control+z');
       await copies.waitFor({ state: 'detached' });
       assert.equal(await lines.filter({ hasText: /vary|search/ }).count(), 1);
