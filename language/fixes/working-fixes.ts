@@ -91,11 +91,14 @@ function insertsWord({ range, newText }: TextEdit, document: TextDocument): bool
 }
 
 /**
- * A short beginning leaves the name open: `to` may stand for `topology`, but also for something else. A single letter
+ * A beginning leaves the name open: `tor` may stand for `torus`, but also for something else. A single letter
  * is as close to a short word as any other: `t1` may stand for `t`, but also for `1`.
  */
 const isSureTypoOf = (name: string, candidate: string): boolean =>
-  candidate.length > 1 && 2 * name.length >= candidate.length && isTypoOf(name, candidate);
+  candidate.length > 1 &&
+  2 * name.length >= candidate.length &&
+  !(candidate.startsWith(name) && candidate.length > name.length + 1) &&
+  isTypoOf(name, candidate);
 
 /** The edits of a fix outside of the marked text. */
 export function insertionEdits({ insertion }: Pick<Fix, 'insertion'>): TextEdit[] {
