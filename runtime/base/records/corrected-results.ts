@@ -106,4 +106,12 @@ export const CORRECTIONS: readonly Correction[] = [
       kinds.some(({ kind, body }) => !body && kind === 'switched'),
     advice: '`bruck` could take up to 80 % longer on a switch than its formula; run it again.',
   },
+  {
+    releases: ['0.1.0', '0.13.0'],
+    affects: ({ run }, kinds) =>
+      kinds.some(({ body, args }) => !body && args.nodesPerUnit && !isLiteral(args.nodesPerUnit, 0)) &&
+      (('collective' in run && run.collective === 'allToAll') ||
+        kinds.some(({ kind, body }) => !body && kind === 'direct')),
+    advice: 'with `nodesPerUnit`, messages between rails loaded the NICs unevenly, and took too long; run it again.',
+  },
 ];

@@ -91,7 +91,7 @@ function weightedHopsTo({ from, outStart }: Network, into: LinksInto, dst: numbe
 
 /** Links from `src` to the vertex where `hops` is 0. Alternatives are counted in the order of the links at each vertex. */
 export function spreadPath(network: Network, hops: Int32Array, src: number, number: number): Int32Array {
-  const { to, outStart, outLinks } = network;
+  const { shape, to, outStart, outLinks } = network;
   const lengths = linkLengths(network);
   const path: number[] = [];
   const choices: number[] = [];
@@ -105,6 +105,8 @@ export function spreadPath(network: Network, hops: Int32Array, src: number, numb
       const behind = hops[to[link]];
       if (behind >= 0 && behind === left - (lengths ? lengths[link] : 1)) choices[nChoices++] = link;
     }
+    // On rails, the number only selects a spine. The first link of a GPU changes the rail in its own node.
+    if (shape.spread === 'sourceNode' && vertex < shape.nRanks) nChoices = 1;
     const link = choices[rest % nChoices];
     path.push(link);
     rest = Math.floor(rest / nChoices);

@@ -32,7 +32,7 @@ Different rails are only connected inside nodes.
 - **Bisection** n directed links between two halves of the nodes of a unit, \`n / r\` between two halves of the units.
 - **Order of links** at a rank: to the NVSwitch, then to its rail; at a leaf: to the GPUs by node, then to the spines.
 
-**Routes** are shortest paths. To a GPU on another rail of the same unit, a message first goes over NVLink to the local GPU on that
+**Routes** are shortest paths. To a GPU on another rail, a message first goes over NVLink to the local GPU on that
 rail, as in NCCL (PXN). Between units, the number of the source node selects the spine, so that the nodes of a unit use different ones.
 
 **Validated**: tests check links, degree, diameter, bisection and routes; the time of the hierarchical all-reduce is exactly \`2 (g-1) (2

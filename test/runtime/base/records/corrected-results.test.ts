@@ -40,12 +40,15 @@ describe('the warning on corrected results', () => {
     });
   }
 
-  it('is given for `nccl` below one spine, and for `bruck` on a switch', async () => {
+  it('is given for `nccl` below one spine, for `bruck` on a switch, and for `direct` on units', async () => {
     for (const [network, algorithm, isWarned] of [
       ['leafSpine(2, 4, 1, bandwidth: 1 GB/s)', 'nccl', true],
       ['leafSpine(2, 4, 2, bandwidth: 1 GB/s)', 'nccl', false],
       ['leafSpine(2, 4, 1, bandwidth: 1 GB/s)', 'bruck', false],
       ['switched(9, bandwidth: 1 GB/s)', 'bruck', true],
+      ['h100(4, nodesPerUnit: 2)', 'direct', true],
+      ['h100(4, nodesPerUnit: 2)', 'hierarchical', false],
+      ['h100(4)', 'direct', false],
       ['switched(9, bandwidth: 1 GB/s)', 'bruck(order: farFirst)', false],
     ] as const) {
       const [experiment] = await planBeside({}, `experiment e { allreduce 1 MB on ${network} using ${algorithm} }`);

@@ -65,6 +65,18 @@ describe('superpod', () => {
     assert.equal(new Set(spines).size, 4);
   });
 
+  it('does both for messages to another rail of another unit', () => {
+    const pod = superpod(8, 2, { nodesPerUnit: 4 });
+    const route = createRouter(pod);
+    const ways = [0, 1, 2, 3].map((node) => Array.from(route(2 * node, 2 * (node + 4) + 1), (link) => pod.to[link]));
+    // NVSwitch, GPU, leaf, spine, leaf, GPU.
+    assert.deepEqual(
+      ways.map((way) => way[1]),
+      [1, 3, 5, 7],
+    );
+    assert.equal(new Set(ways.map((way) => way[3])).size, 4);
+  });
+
   it('has separate bandwidths and latencies for links inside nodes and on rails', () => {
     const pod = superpod(4, 2, { nodesPerUnit: 2 });
     pod.from.forEach((tail, link) => {
