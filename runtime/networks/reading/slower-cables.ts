@@ -14,14 +14,16 @@ export interface SlowerCable {
   readonly usual: number;
 }
 
-const ALL_NICS = -1;
-
-/** The slowest first. Peers lead from one switch to the same level; all NICs count as one switch. */
+/**
+ * The slowest first. Peers lead from one switch to the same level. The fastest NICs of all ranks count as one switch, and
+ * so do the second fastest, which may belong to a network for storage.
+ */
 export function slowerCables(network: Network): readonly SlowerCable[] {
   const { shape, from, to, bandwidth } = network;
   const levels = levelsOf(network);
   const dead = deadEnds(network);
-  const hubOf = (vertex: number): number => (isNic(network, vertex) ? ALL_NICS : vertex);
+  const places = placesOfNics(network);
+  const hubOf = (vertex: number): string => (places.has(vertex) ? `NIC ${places.get(vertex)}` : `${vertex}`);
   const ofSwitches = [...from.keys()].filter(
     (link) => from[link] >= shape.nRanks && !dead.has(from[link]) && !dead.has(to[link]),
   );
@@ -42,6 +44,19 @@ export function slowerCables(network: Network): readonly SlowerCable[] {
 export function isNic(network: Network, vertex: number): boolean {
   const links = linksFrom(network, vertex);
   return links.length === 2 && links.filter((link) => network.to[link] < network.shape.nRanks).length === 1;
+}
+
+/** By NIC: its place among the NICs of its rank, from the fastest. */
+function placesOfNics(network: Network): ReadonlyMap<number, number> {
+  const { shape, to, bandwidth } = network;
+  const speedOf = (nic: number): number => Math.min(...[...linksFrom(network, nic)].map((link) => bandwidth[link]));
+  const nicsOf = (rank: number): readonly number[] =>
+    [...linksFrom(network, rank)]
+      .map((link) => to[link])
+      .filter((vertex) => vertex >= shape.nRanks && isNic(network, vertex))
+      .sort((a, b) => speedOf(b) - speedOf(a));
+  const ofRanks = Array.from({ length: shape.nRanks }, (_, rank) => nicsOf(rank));
+  return new Map(ofRanks.flatMap((nics) => nics.map((nic, place) => [nic, place] as const)));
 }
 
 /** Per vertex: the number of links from the nearest rank. */

@@ -52,8 +52,13 @@ export function adviceOnNodes({ source, nodes }: Pick<Reading, 'source' | 'nodes
 
 const andOthers = (count: number): string => (count > 1 ? ` (and ${count - 1} more)` : '');
 
-function wordSlowCable({ ends, speed, usual, count, isAvoidable }: NonNullable<Reading['slowCable']>): string {
+function wordSlowCable(cable: NonNullable<Reading['slowCable']>): string {
+  const { ends, speed, usual, count, isAvoidable, possibleHost } = cable;
   const [own, ofPeers] = [speed, usual].map((one) => formatQuantity(one, 'B/s'));
+  if (possibleHost) {
+    const others = count > 2 ? `; ${count - 2} more ${count === 3 ? 'cable is' : 'cables are'} slow` : '';
+    return `${possibleHost} is a switch that forwards at ${own} instead of ${ofPeers}, so remove it if it is a host${others}`;
+  }
   const routes = isAvoidable ? ', and default routes prefer faster cables' : '';
   return `the cable between ${ends.join(' and ')}${andOthers(count)} has ${own} instead of ${ofPeers}${routes}`;
 }

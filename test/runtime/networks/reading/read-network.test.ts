@@ -51,6 +51,13 @@ describe('the nodes of a network', () => {
     assert.match(await warningsOn(ONE_SWITCH, `allreduce 1 GB on ${withNodes(3)} using ring`), /must divide the 8/);
   });
 
+  itLong('get a warning if `ranksPerNode` contradicts the links', async () => {
+    const line = `allreduce 1 GB on ${withNodes(4)} using ring`;
+    const mixed = hosts(1, 100).map((row, nth) => (nth < 8 ? `host${nth},leaf${nth % 2},100` : row));
+    assert.match(await warningsOn(mixed, line), /the links join other groups of 4/);
+    assert.equal(await warningsOn(hosts(1, 100), line), '');
+  });
+
   itLong('keep a ring inside each rack if hosts are stated, whatever their names', async () => {
     const mixed = hosts(1, 100).map((row, nth) => (nth < 8 ? `host${nth},leaf${nth % 2},100` : row));
     assertClose((await nccl(withNodes(1), mixed)).ms, ringOfHosts(8), 0.01);
@@ -143,6 +150,20 @@ describe('the line on how a network was read', () => {
       const [plain, withLogin] = [await nccl(HOSTS, rows), await nccl(HOSTS, [...rows, 'login0,leaf0,1'])];
       assert.deepEqual([withLogin.ms, withLogin.lines, withLogin.isWarning], [plain.ms, plain.lines, false]);
     }
+  });
+
+  itLong('says that a host with two ports forwards messages', async () => {
+    const { lines } = await nccl(HOSTS, [...hosts(2, 200), 'login,leaf0,25', 'login,leaf1,25']);
+    assert.match(lines[0], /login is a switch that forwards at 3.125 GB\/s instead of 25 GB\/s, so remove it if/);
+  });
+
+  itLong('compares a NIC for storage only with others of its kind', async () => {
+    const storage = range(8).flatMap((gpu) => [`gpu${gpu},card${gpu},256`, `card${gpu},storage,25`]);
+    const linesOn = async (rows: Rows) => String((await run(`allreduce 1 MB on ${GPUS} using ring`, rows)).lines);
+    const rows = [...SERVERS, ...storage];
+    assert.doesNotMatch(await linesOn(rows), /instead of/);
+    const faulty = rows.map((row) => row.replace('gpu3,nic3,256', 'gpu3,nic3,128'));
+    assert.match(await linesOn(faulty), /between gpu3 and nic3 has 16 GB\/s instead of 32 GB\/s/);
   });
 
   itLong('is printed once in a sweep', async () => {
