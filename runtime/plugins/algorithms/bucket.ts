@@ -74,7 +74,7 @@ function needsTorus({ grid }: NetworkShape): readonly Finding[] {
     {
       code: 'algorithm/requires',
       message: `\`bucket\` needs a torus, found ${grid ? `a mesh of ${grid.dims.join(' x ')}` : 'a network without a grid'}`,
-      hint: 'use `torus(r, c, ...)`, or the algorithm `hierarchical`, which runs on meshes too',
+      hint: `use \`torus(r, c, ...)\`, or the algorithm \`hierarchical\`, which runs on meshes too${grid ? '' : '; for a torus with a failed cable, use `linkFault`'}`,
     },
   ];
 }

@@ -91,7 +91,7 @@ function needsPowersOfTwo({ grid }: NetworkShape): readonly Finding[] {
     {
       code: 'algorithm/requires',
       message: `\`swing\` needs a torus whose sides are powers of two, found ${found}`,
-      hint: 'use `torus(8, 8, ...)`, or the algorithm `bucket`, which supports any torus',
+      hint: `use \`torus(8, 8, ...)\`, or the algorithm \`bucket\`, which supports any torus${grid ? '' : '; for a torus with a failed cable, use `linkFault`'}`,
     },
   ];
 }
