@@ -18,6 +18,7 @@ class Stream(torch.utils.data.IterableDataset):
     def __iter__(self): return iter(self.samples)
 def data(form="pair"):
     if form == "clients": return {"clients": [samples(20), samples(20)], "val": samples(10)}
+    if form == "periodic": return torch.randn(48, 4), torch.arange(48) % 2
     return Stream() if form == "stream" else samples(48), samples(10)
 def loss(model, batch): return nn.functional.cross_entropy(model(batch[0]), batch[1])
 `;
@@ -38,6 +39,7 @@ const TEXT = `
 experiment pair { train fromTorch("./net.py", batch: 4, accumulation: 2, width: 6) with ${METHOD} for 2 epochs }
 experiment clients { train fromTorch("./net.py", ${CLIENTS}) with ${METHOD} for 6 steps }
 experiment stream { train fromTorch("./net.py", batch: 4, form: "stream") with ${METHOD} for 6 steps }
+experiment periodic { train fromTorch("./net.py", batch: 4, form: "periodic", split: shuffled) with ${METHOD} for 1 steps }
 `;
 const ON_DEVICE = `experiment own { train fromTorch("./own.py", ${CLIENTS}, device: "mock") with ${METHOD} for 6 steps }`;
 
@@ -47,7 +49,7 @@ describe('the exported training script', () => {
   let simulated: Awaited<ReturnType<typeof run>>;
 
   before(async () => {
-    const exports = ['pair', 'clients', 'stream'].map(async (name) => {
+    const exports = ['pair', 'clients', 'stream', 'periodic'].map(async (name) => {
       const { stderr } = start('export', 'a.syncline', name, '--write', `${name}_method.py`, '--script', `${name}.py`);
       assert.match((await stderr.toArray()).join(''), /torchrun/);
     });

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { exportAll } from '../driver/pytorch/export-all.ts';
 import { runPython } from './export/python-tests.ts';
 import { trustedFolder } from './run-model.ts';
-import { AGREEING, CLIENTS, GENERATORS, HEAD, TOLD } from './stated/cases.ts';
+import { AGREEING, CLIENTS, GENERATORS, HEAD, SCHEDULE, TOLD, UNSEEDED, VALIDATED } from './stated/cases.ts';
 
 const TUTORIALS = ['language_model', 'segmentation', 'fine_tuning'];
 const PLAIN = { lr: 0.3, steps: 10 };
@@ -41,13 +41,16 @@ const LINES = [
   ),
   experiment('traced', 'generators', 'batch: 8', 'sgd(0.3) across workers(2) for 9 steps measure trace(every: 1)'),
   experiment('swept', 'f1', '', 'sgd(lr) for 40 steps vary lr = [0.3, 0.2] repeat 2'),
+  experiment('diverging', 'f1', '', 'sgd(lr) for 140 steps vary lr = [1e300, 0.3]'),
+  ...['unseeded', 'unseededCopy'].map((name) => experiment(name, name, '', 'sgd(0.3) for 3 steps')),
+  experiment('validated', 'validated', '', 'sgd(0.3) for 3 steps expect validationLoss > 0'),
 ];
-const SEARCH = experiment(
-  'searched',
-  'f1',
-  '',
-  'sgd(lr) for 40 steps search lr = 0.3 .. 1 minimize loss within 2 runs',
-);
+const SEARCHING = 'sgd(lr) for 40 steps search lr = 0.3 .. 1 minimize loss within 2 runs';
+/** With a full batch, the results do not depend on the seed. */
+const SEARCH = [
+  experiment('searched', 'f1', '', SEARCHING),
+  experiment('deterministic', 'f1', 'batch: 0, accumulation: 20', SEARCHING),
+].join('\n');
 
 const METHODS = `optimizer decoupled(lr: positive, decay: real = 0.5) {
   state m = 0
@@ -61,12 +64,15 @@ experiment written { train quadratic([1]) with decoupled(0.01) for 1 steps }`;
 
 describe('what a PyTorch file states', () => {
   const told = Object.entries(TOLD).map(([name, [text]]) => [name, text]);
-  const small = [...Object.entries({ ...AGREEING, generators: GENERATORS, clients: CLIENTS }), ...told];
+  const unseeded = { unseeded: UNSEEDED, unseededCopy: UNSEEDED };
+  const others = { generators: GENERATORS, clients: CLIENTS, validated: VALIDATED, ...unseeded };
+  const small = [...Object.entries({ ...AGREEING, ...others }), ...told];
   const { folder, run, start, write } = trustedFolder({
     ...Object.fromEntries(small.map(([name, text]) => [`${name}.py`, `${HEAD}\n${text}\n`])),
     ...Object.fromEntries(
       TUTORIALS.map((name) => [`${name}.py`, readFileSync(`test/torch/stated/${name}.py`, 'utf8')]),
     ),
+    'schedule.py': SCHEDULE,
     'cases.json': JSON.stringify(Object.fromEntries(COMPARED.map((name) => [name, PLAIN]))),
     'all.syncline': LINES.join('\n'),
     'search.syncline': SEARCH,
@@ -142,10 +148,24 @@ describe('what a PyTorch file states', () => {
       [1, 0, 0, 0],
     ));
 
-  it('is checked at the best point of a search', async () => {
+  it('is checked in another run if the first one diverges', () => {
+    assert.deepEqual(
+      runsOf('diverging').map(({ metrics }) => metrics.diverged),
+      [1, 0],
+    );
+    assert.equal(saidOf('diverging').filter((one) => one.startsWith('`f1` is no mean')).length, 1);
+  });
+
+  it('repeats although its generators have no seed', () =>
+    assert.equal(runsOf('unseeded')[0].metrics.loss, runsOf('unseededCopy')[0].metrics.loss));
+
+  it('names a validation stream that is cut', () =>
+    assert.match(saidOf('validated').join(), /first 1,000 samples of the validation stream/));
+
+  it('is checked at the best point of a search, also of a deterministic one', async () => {
     const child = start('run', 'search.syncline');
     const [printed] = await Promise.all([child.stdout.toArray(), child.stderr.toArray(), once(child, 'close')]);
-    assert.equal(printed.join('').match(/`f1` is no mean/g)?.length, 1);
+    assert.equal(printed.join('').match(/`f1` is no mean/g)?.length, 2);
   });
 
   it('is fine-tuned in two parameter groups as by `torch.optim.AdamW`, also by a body with its own names', () => {

@@ -166,11 +166,11 @@ class Accuracy:
         if classified:
             if first is None or first.shape != classified[0].shape:
                 return classified[0]
-            if all(one.shape == first.shape and torch.equal(one.argmax(1), first.argmax(1)) for one in classified):
+            if all(has_same_classes(one, first) for one in classified):
                 return first
             # The loss may only have adjusted the logits, as for rare classes. It may also use another output.
             try:
-                self.rewards = self.rewards or self.rewards_of(batch, key, output)
+                self.rewards = self.rewards or self.rewards_of(batch, key, output, first)
             except Exception:
                 # An adversarial loss, for example, needs the gradient of the real output.
                 self.rewards = {scores_key(output): 1.0}
@@ -186,11 +186,10 @@ class Accuracy:
             return None
         return first if self.reward(batch, key, scores_key(output), first) > 0 else None
 
-    def rewards_of(self, batch: Any, key: Any, output: Any) -> dict[Any, float]:
-        """For each part of the output that has the shape of the first."""
-        first = scores_in(output)
+    def rewards_of(self, batch: Any, key: Any, output: Any, like: torch.Tensor) -> dict[Any, float]:
+        """For each part of the output that has the shape of `like`."""
         parts = tensors_by_key([output] if torch.is_tensor(output) else output)
-        return {part: self.reward(batch, key, part, first) for part, one in parts.items() if one.shape == first.shape}
+        return {part: self.reward(batch, key, part, like) for part, one in parts.items() if one.shape == like.shape}
 
     def reward(self, batch: Any, key: Any, part: Any, like: torch.Tensor, only_first_call: bool = False) -> float:
         """How much lower the loss is if this part of the output points to the labels than if it points elsewhere."""
@@ -218,12 +217,16 @@ class Accuracy:
         """Why the first output of the first call may not be the one whose accuracy the user wants."""
         first = scores_in(outputs[0])
         classified = classified_scores(batch[key], recorded)
-        if first is None or not classified or first.shape != classified[0].shape:
+        if not classified:
             return None
+        if first is not None and not isinstance(batch, Mapping) and predicts_other_item(first, batch, key, recorded):
+            return "`accuracy` uses the second item of each sample, but the first output of the model predicts another"
+        if first is None or first.shape != classified[0].shape:
+            return self.doubt_of_call(batch, key, outputs[0], classified[0])
         if all(torch.equal(one, first) for one in classified):
             return None
         part = scores_key(outputs[0])
-        rewards = self.rewards_of(batch, key, outputs[0])
+        rewards = self.rewards_of(batch, key, outputs[0], first)
         own = rewards.pop(part)
         if own and any(other > 0.99 * own for other in rewards.values()):
             return (
@@ -232,6 +235,28 @@ class Accuracy:
         if own and len(outputs) > 1 and not self.reward(batch, key, part, first, only_first_call=True):
             return "`accuracy` uses the first call of the model in `loss`, but only a later call predicts the labels"
         return None
+
+    def doubt_of_call(self, batch: Any, key: Any, output: Any, scores: torch.Tensor) -> str | None:
+        """The same if the first output has no scores, so that the first call of `cross_entropy` gives them."""
+        parts = tensors_by_key(output)
+        part = next((part for part, one in parts.items() if has_same_classes(one, scores)), None)
+        if part is None:
+            return None
+        rewards = self.rewards_of(batch, key, output, scores)
+        own = rewards.pop(part)
+        if own and any(other > 0.99 * own for other in rewards.values()):
+            return f"`accuracy` uses the output `[{part!r}]`, but the loss gives another one as much weight or more"
+        return None
+
+
+def has_same_classes(scores: torch.Tensor, others: torch.Tensor) -> bool:
+    return scores.shape == others.shape and torch.equal(scores.argmax(1), others.argmax(1))
+
+
+def predicts_other_item(scores: torch.Tensor, batch: Any, key: Any, recorded: CrossEntropyCalls) -> bool:
+    """Whether the loss classifies these very scores, but only with other items of the batch than the labels."""
+    keys = keys_among(batch, [call["target"] for call in recorded.calls if call["input"] is scores])
+    return key == guessed_key(batch) and bool(keys) and key not in keys
 
 
 def classified_scores(labels: torch.Tensor, recorded: CrossEntropyCalls) -> list[torch.Tensor]:

@@ -14,7 +14,7 @@ from typing import Any
 import torch
 from syncline_data import Batches, Data, Samples, UsageError, arguments_for, mark_default_batch_sizes, to_device
 from syncline_loss import Loss, Weighted, means_of
-from syncline_random import RandomState, seed_all, seed_later_backends
+from syncline_random import RandomState, mark_unseeded_generators, seed_all, seed_later_backends
 from torch import nn
 
 
@@ -36,6 +36,7 @@ class ModelFile:
             raise UsageError("the file is encoded as UTF-16, which Python cannot read", "save it as UTF-8")
         seed_later_backends()
         mark_default_batch_sizes()
+        mark_unseeded_generators()
         seed_all(0, device_seed)
         exec(compile(code, path, "exec", dont_inherit=True), vars(self.module))
         self.check_functions()

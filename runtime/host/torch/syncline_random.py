@@ -141,9 +141,26 @@ def set_state(generator: Any, state: Any) -> None:
         (generator.setstate if isinstance(generator, random.Random) else generator.set_state)(state)
 
 
+@functools.lru_cache(maxsize=None)
+def mark_unseeded_generators() -> None:
+    """The state of a `random.Random` does not tell whether it came from a seed or from the system."""
+    generator_class: Any = random.Random
+    seed = generator_class.seed
+
+    @functools.wraps(seed)
+    def seed_and_mark(self: Any, a: Any = None, *args: Any, **kwargs: Any) -> None:
+        seed(self, a, *args, **kwargs)
+        self.is_unseeded = a is None
+
+    generator_class.seed = seed_and_mark
+
+
 def is_unseeded(generator: Any) -> bool:
-    """NumPy takes 128 bits from the system for a generator without a seed."""
-    entropy = getattr(getattr(getattr(generator, "bit_generator", None), "seed_seq", None), "entropy", None)
+    if isinstance(generator, random.Random):
+        return getattr(generator, "is_unseeded", False)
+    # NumPy takes 128 bits from the system for a generator without a seed. A `RandomState` keeps them private.
+    bits = getattr(generator, "bit_generator", getattr(generator, "_bit_generator", None))
+    entropy = getattr(getattr(bits, "seed_seq", None), "entropy", None)
     return isinstance(entropy, int) and entropy >= 2**96
 
 

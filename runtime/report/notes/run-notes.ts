@@ -60,8 +60,10 @@ function mostSevere(alike: readonly Note[], runs: Runs, { grid, describePoint }:
 function withCheckedRun(alike: readonly Note[], runs: Runs, { grid, describePoint }: Results): Note {
   const [note] = alike;
   const names = new Set(grid.axes.map(({ name }) => name));
-  if (names.size === 0) return note;
-  const [first, ...others] = new Set(runs.flatMap((run) => (alike.some((one) => hasNote(run, one)) ? run.point : [])));
+  // A run that has diverged has the findings of a substitute.
+  const checked = runs.filter((run) => !run.metrics.diverged && alike.some((one) => hasNote(run, one)));
+  if (names.size === 0 || checked.length === 0) return note;
+  const [first, ...others] = new Set(checked.map(({ point }) => point));
   const more = others.length > 0 ? `, and at ${others.length} more ${others.length === 1 ? 'point' : 'points'}` : '';
   return { ...note, text: `${note.text} (checked with ${describePoint(first, names)}${more})` };
 }

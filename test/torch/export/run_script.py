@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import importlib
+import io
 import os
 import sys
 from pathlib import Path
@@ -34,6 +36,14 @@ def replay_with_interruption(name: str) -> None:
         raises(SystemExit, "another method", train, name, *resume)
 
 
+def warns_of_periodic_labels() -> None:
+    for name, is_periodic in (("periodic", True), ("pair", False)):
+        with contextlib.redirect_stderr(io.StringIO()) as printed:
+            train(name, "--steps", "1", "--points", "1", "--results", "short.jsonl", "--weights", "short.pt")
+        is_expected = is_periodic and torch.distributed.get_rank() == 0
+        assert ("labels repeat with a period" in printed.getvalue()) == is_expected, printed.getvalue()
+
+
 def on_device() -> None:
     with sys.modules["mock_gpu"].strictest():
         train("clients", "--replay", "--device", "mock", "--points", "1", "--results", "device-real.jsonl")
@@ -41,7 +51,8 @@ def on_device() -> None:
     raises(SystemExit, "each rank needs its own GPU", train, "clients", "--device", "mock")
 
 
-results = launch(2, [functools.partial(replay_with_interruption, name) for name in ("pair", "clients", "stream")])
+replays = [functools.partial(replay_with_interruption, name) for name in ("pair", "clients", "stream")]
+results = launch(2, [*replays, warns_of_periodic_labels])
 raises(SystemExit, "of a run with 2 ranks", train, "pair", "--checkpoint", "saved-pair")
 mean = sum(torch.load(f"saved-pair/rank{rank}.pt")["model"]["0.weight"] for rank in (0, 1)) / 2
 torch.testing.assert_close(torch.load("pair-real.pt")["0.weight"], mean)

@@ -59,6 +59,10 @@ const SITES = `
 def data():
     x, y = blobs(120)
     return TensorDataset(x, blobs(120, 9)[1], y)`;
+const domains = (label: number, domain: number): string => `${TWO_OUTPUTS}${SITES}
+def loss(model, batch):
+    classes, domains = model(batch[0])
+    return F.cross_entropy(classes, batch[${label}]) + 0.1 * F.cross_entropy(domains, batch[${domain}])`;
 const ANNEALED = 'F.cross_entropy(model(batch[0]), batch[1]) + min(1, step / 30) * model.weight.square().sum()';
 const loader = (options: string): string =>
   `def data():\n    train = TensorDataset(*blobs(120))\n    return DataLoader(train, ${options})`;
@@ -178,6 +182,16 @@ def loss(model, batch): return F.cross_entropy(model(batch[0].bfloat16()), batch
     /weights in bfloat16, but the optimizer updates a copy in float64/,
   ],
   lighterFirst: [heads(0.3), '', /first output of the model, but the loss gives another/],
+  namedHeads: [
+    `${TWO_OUTPUTS.replace('self.first(x), self.second(x)', '{"aux": self.first(x), "out": self.second(x)}')}
+def loss(model, batch):
+    heads = model(batch[0])
+    return 0.4 * F.cross_entropy(heads["aux"], batch[1]) + F.cross_entropy(heads["out"], batch[1])`,
+    '',
+    /uses the output `\['aux'\]`, but the loss gives another/,
+  ],
+  domainSecond: [domains(2, 1), '', /second item of each sample, but the first output of the model predicts another/],
+  domainLast: [domains(1, 2), '', undefined],
   laterCall: [
     'def loss(model, batch): return model(-batch[0]).square().mean() + F.cross_entropy(model(batch[0]), batch[1])',
     '',
@@ -212,6 +226,11 @@ loss = create(0)`,
     '',
     /the forward pass changes `loss.step`/,
   ],
+  helperModule: [
+    `import schedule\ndef loss(model, batch):\n    step = schedule.advance(model)\n    return ${ANNEALED}`,
+    '',
+    /the forward pass changes `schedule.step`/,
+  ],
   temperature: [
     'scale = nn.Parameter(torch.ones(()))\ndef loss(model, batch): return F.cross_entropy(scale * model(batch[0]), batch[1])',
     '',
@@ -241,6 +260,22 @@ def data():
 def loss(model, batch):
     noise = other.random() * torch.randn(batch[0].shape, generator=shared)
     return F.cross_entropy(model(batch[0] + noise), batch[1])`;
+
+/** A module of the user, which `helperModule` imports. */
+export const SCHEDULE = `step = 0
+def advance(model):
+    global step
+    step += model.training
+    return step
+`;
+
+/** Each import creates its generators from the system's randomness. */
+export const UNSEEDED = `
+own, legacy = random.Random(), np.random.RandomState()
+def loss(model, batch): return F.cross_entropy(model(batch[0] + own.random() + legacy.rand()), batch[1])`;
+
+export const VALIDATED = `${ROWS}
+def data(): return {"train": TensorDataset(*blobs(120)), "validation": Rows(1500, False), "test": TensorDataset(*blobs(60, 2))}`;
 
 /** Client k has the level k. */
 export const CLIENTS = `${SHIFT}

@@ -111,6 +111,8 @@ def test_ignored_options_of_groups_get_a_warning() -> None:
     for option in ({"weight_decay": 0.0}, {"momentum": 0}, {"alpha": 0.5}):
         with warns(UserWarning, f"no option `{next(iter(option))}`.*can set `lr`, `decay`"):
             assert stepped("otherDecay", 1, option, option) == [0.855, 0.855]
+    with warns(UserWarning, "no option `weight_decay`"):
+        assert stepped("innerDecay", 0, {"weight_decay": 0.0}) == [0.9025]
     with warns(UserWarning, "`period` as one number"):
         assert stepped("local", 1, {}, {"period": 3}) == [0.98, 0.98]
     with warns(UserWarning, "`floor` as one number"):
