@@ -69,7 +69,7 @@ function runBeginning(specOf: () => RunSpec, runPoint: (spec: RunSpec) => PointR
   try {
     const spec = specOf();
     if (!isOperation('train', spec)) return undefined;
-    const stop = { ...spec.stop, maxSteps: Math.min(spec.stop.maxSteps, SUBSTITUTE_STEPS) };
+    const stop = { maxSteps: Math.min(spec.stop.maxSteps, SUBSTITUTE_STEPS), until: null };
     return runPoint({ ...spec, id: hashText(`${spec.id} check`), stop, isReplay: true, checksMetrics: true });
   } catch (error) {
     // The point reports this in its own record.

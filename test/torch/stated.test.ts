@@ -41,16 +41,16 @@ const LINES = [
   ),
   experiment('traced', 'generators', 'batch: 8', 'sgd(0.3) across workers(2) for 9 steps measure trace(every: 1)'),
   experiment('swept', 'f1', '', 'sgd(lr) for 40 steps vary lr = [0.3, 0.2] repeat 2'),
-  experiment('diverging', 'f1', '', 'sgd(lr) for 140 steps vary lr = [1e300, 0.3]'),
+  experiment('diverging', 'f1', '', 'sgd(lr) for 8 epochs vary lr = [1e300, 0.3]'),
   ...['unseeded', 'unseededCopy'].map((name) => experiment(name, name, '', 'sgd(0.3) for 3 steps')),
   experiment('validated', 'validated', '', 'sgd(0.3) for 3 steps expect validationLoss > 0'),
 ];
-const SEARCHING = 'sgd(lr) for 40 steps search lr = 0.3 .. 1 minimize loss within 2 runs';
-/** With a full batch, the results do not depend on the seed. */
-const SEARCH = [
-  experiment('searched', 'f1', '', SEARCHING),
-  experiment('deterministic', 'f1', 'batch: 0, accumulation: 20', SEARCHING),
-].join('\n');
+const SEARCH = experiment(
+  'searched',
+  'f1',
+  '',
+  'sgd(lr) for 40 steps search lr = 0.3 .. 1 minimize loss within 2 runs',
+);
 
 const METHODS = `optimizer decoupled(lr: positive, decay: real = 0.5) {
   state m = 0
@@ -162,10 +162,13 @@ describe('what a PyTorch file states', () => {
   it('names a validation stream that is cut', () =>
     assert.match(saidOf('validated').join(), /first 1,000 samples of the validation stream/));
 
-  it('is checked at the best point of a search, also of a deterministic one', async () => {
+  it('counts as random even with a full batch, so that a search keeps the fresh run that checks it', () =>
+    assert.ok(runsOf('adjusted')[0].randomMetrics?.includes('loss')));
+
+  it('is checked at the best point of a search', async () => {
     const child = start('run', 'search.syncline');
     const [printed] = await Promise.all([child.stdout.toArray(), child.stderr.toArray(), once(child, 'close')]);
-    assert.equal(printed.join('').match(/`f1` is no mean/g)?.length, 2);
+    assert.equal(printed.join('').match(/`f1` is no mean/g)?.length, 1);
   });
 
   it('is fine-tuned in two parameter groups as by `torch.optim.AdamW`, also by a body with its own names', () => {
