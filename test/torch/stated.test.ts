@@ -6,7 +6,7 @@ import path from 'node:path';
 import { exportAll } from '../driver/pytorch/export-all.ts';
 import { runPython } from './export/python-tests.ts';
 import { trustedFolder } from './run-model.ts';
-import { AGREEING, CLIENTS, GENERATORS, HEAD, TOLD } from './stated/cases.ts';
+import { AGREEING, CLIENTS, GENERATORS, HEAD, SCHEDULE, TOLD, UNSEEDED, VALIDATED } from './stated/cases.ts';
 
 const TUTORIALS = ['language_model', 'segmentation', 'fine_tuning'];
 const PLAIN = { lr: 0.3, steps: 10 };
@@ -41,6 +41,9 @@ const LINES = [
   ),
   experiment('traced', 'generators', 'batch: 8', 'sgd(0.3) across workers(2) for 9 steps measure trace(every: 1)'),
   experiment('swept', 'f1', '', 'sgd(lr) for 40 steps vary lr = [0.3, 0.2] repeat 2'),
+  experiment('diverging', 'f1', '', 'sgd(lr) for 8 epochs vary lr = [1e300, 0.3]'),
+  ...['unseeded', 'unseededCopy'].map((name) => experiment(name, name, '', 'sgd(0.3) for 3 steps')),
+  experiment('validated', 'validated', '', 'sgd(0.3) for 3 steps expect validationLoss > 0'),
 ];
 const SEARCH = experiment(
   'searched',
@@ -61,12 +64,15 @@ experiment written { train quadratic([1]) with decoupled(0.01) for 1 steps }`;
 
 describe('what a PyTorch file states', () => {
   const told = Object.entries(TOLD).map(([name, [text]]) => [name, text]);
-  const small = [...Object.entries({ ...AGREEING, generators: GENERATORS, clients: CLIENTS }), ...told];
+  const unseeded = { unseeded: UNSEEDED, unseededCopy: UNSEEDED };
+  const others = { generators: GENERATORS, clients: CLIENTS, validated: VALIDATED, ...unseeded };
+  const small = [...Object.entries({ ...AGREEING, ...others }), ...told];
   const { folder, run, start, write } = trustedFolder({
     ...Object.fromEntries(small.map(([name, text]) => [`${name}.py`, `${HEAD}\n${text}\n`])),
     ...Object.fromEntries(
       TUTORIALS.map((name) => [`${name}.py`, readFileSync(`test/torch/stated/${name}.py`, 'utf8')]),
     ),
+    'schedule.py': SCHEDULE,
     'cases.json': JSON.stringify(Object.fromEntries(COMPARED.map((name) => [name, PLAIN]))),
     'all.syncline': LINES.join('\n'),
     'search.syncline': SEARCH,
@@ -141,6 +147,23 @@ describe('what a PyTorch file states', () => {
       runsOf('swept').map(({ notes = [] }) => notes.length),
       [1, 0, 0, 0],
     ));
+
+  it('is checked in another run if the first one diverges', () => {
+    assert.deepEqual(
+      runsOf('diverging').map(({ metrics }) => metrics.diverged),
+      [1, 0],
+    );
+    assert.equal(saidOf('diverging').filter((one) => one.startsWith('`f1` is no mean')).length, 1);
+  });
+
+  it('repeats although its generators have no seed', () =>
+    assert.equal(runsOf('unseeded')[0].metrics.loss, runsOf('unseededCopy')[0].metrics.loss));
+
+  it('names a validation stream that is cut', () =>
+    assert.match(saidOf('validated').join(), /first 1,000 samples of the validation stream/));
+
+  it('counts as random even with a full batch, so that a search keeps the fresh run that checks it', () =>
+    assert.ok(runsOf('adjusted')[0].randomMetrics?.includes('loss')));
 
   it('is checked at the best point of a search', async () => {
     const child = start('run', 'search.syncline');
