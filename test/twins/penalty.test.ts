@@ -58,6 +58,21 @@ describe('`penalty`', () => {
     assert.deepEqual([warningOf(marked), warningOf(plain)?.data?.argument], [undefined, 'a']);
   });
 
+  it('is missed in one of two problems whose held-out losses are compared', async () => {
+    const warningWith = async (term: string) =>
+      warningOf(
+        await reportOf(
+          problemWith(ERROR).replace('own', 'plain'),
+          problemWith(`${ERROR} + ${term}`),
+          'train model with sgd(0.05) for 10 steps',
+          'vary model = [plain(0), own(0.3)]',
+          'minimize validationLoss',
+        ),
+      );
+    assert.deepEqual((await warningWith('a * dot(w, w)'))?.data, { problem: 'own' });
+    assert.equal(await warningWith('penalty(a * dot(w, w))'), undefined);
+  });
+
   it('compares by one loss and trains with another, as the warning advises', async () => {
     const huber = 'mean(sqrt((a + 1) ^ 2 + (p - y) ^ 2))';
     const trained = await sweepOf('own(a)', problemWith(huber));
@@ -90,6 +105,7 @@ describe('`penalty`', () => {
 });
 
 describe('an argument of a written loss', () => {
+  const FIT = 'mean((p - labels(data, batch: 0)) ^ 2)';
   const CASES: readonly (readonly [isPart: boolean, loss: string, predictions?: string])[] = [
     [true, 'mean(if abs(p - y) < a then (p - y) ^ 2 else a * abs(p - y))'],
     [true, 'mean(abs(p - y) ^ a)'],
@@ -103,6 +119,9 @@ describe('an argument of a written loss', () => {
     [false, 'mean(log(1 + exp(p)) - y * p)', 'features(data, batch: 0) @ w / a'],
     [false, 'mean((p - y) ^ 2 + penalty(a * p ^ 2))'],
     [false, `${ERROR} + a * penalty(dot(w, w)) / 2`],
+    [false, `${ERROR} + (if a > 0 then penalty(a * dot(w, w)) else 0)`],
+    [false, 'if a > 0 then fit + penalty(a * dot(w, w)) else fit', `features(data, batch: 0) @ w\nlet fit = ${FIT}`],
+    [true, 'if a > 0 then 2 * fit else fit', `features(data, batch: 0) @ w\nlet fit = ${FIT}`],
   ];
 
   for (const [isPart, loss, predictions] of CASES)

@@ -1,10 +1,10 @@
-/** Warns if an answer compares held-out losses of a written problem whose points have different loss functions. */
+/** Warns if an answer compares held-out losses of written problems whose points have different loss functions. */
 
 import type { KindValue } from '../../api/expr.ts';
 import { isOperation } from '../../api/operations.ts';
 import { beforeRun } from '../../base/expr/before-run.ts';
 import { evaluate } from '../../base/expr/evaluate.ts';
-import { lossArguments } from '../../base/expr/loss-arguments.ts';
+import { hasUnmarkedPenalty, lossArguments } from '../../base/expr/loss-arguments.ts';
 import { sameContent } from '../../base/expr/same-value.ts';
 import { warningNote } from '../../base/notes/note.ts';
 import { comparedPoints } from '../answers/contests.ts';
@@ -29,7 +29,8 @@ export const lossFunctions = defineCaution({
     const { scopeAt } = beforeRun(study.experiment);
     const problemAt = ({ point }: FinishedPoint): KindValue => evaluate(run.problem, scopeAt(point)) as KindValue;
     for (const points of comparedPoints(reported, verdict, (label) => ANY_LOSS.test(label))) {
-      const found = differingArgument(points.filter(heldOutLossOf).map(problemAt));
+      const problems = points.filter(heldOutLossOf).map(problemAt);
+      const found = differingArgument(problems) ?? penalizedAmongOthers(problems);
       if (found) return { ...found, metric };
     }
     return undefined;
@@ -37,13 +38,27 @@ export const lossFunctions = defineCaution({
   word: ({ kind, name, metric }) =>
     warningNote(
       'training/losses-differ',
-      `These values of ${metric} measure different functions, because \`${name}\` is part of the loss of \`${kind}\`. If it belongs to a penalty, write that term as \`penalty(...)\`. To train with one loss and compare by another, write \`compared + penalty(trained - compared)\`.`,
-      { argument: name, problem: kind },
+      name
+        ? `These values of ${metric} measure different functions, because \`${name}\` is part of the loss of \`${kind}\`. If it belongs to a penalty, write that term as \`penalty(...)\`. To train with one loss and compare by another, write \`compared + penalty(trained - compared)\`.`
+        : `These values of ${metric} measure different functions, because the loss of \`${kind}\` has a term of the weights alone. If it is a penalty, write it as \`penalty(...)\`.`,
+      { ...(name && { argument: name }), problem: kind },
     ),
   place: () => 'beside',
 });
 
-function differingArgument(problems: readonly KindValue[]): { kind: string; name: string } | undefined {
+interface Difference {
+  readonly kind: string;
+  /** The argument, if the points have the same problem. */
+  readonly name?: string;
+}
+
+function penalizedAmongOthers(problems: readonly KindValue[]): Difference | undefined {
+  const bodies = [...new Map(problems.map(({ kind, body }) => [kind, body]))];
+  const [kind] = bodies.find(([, body]) => bodies.length > 1 && body && hasUnmarkedPenalty(body)) ?? [];
+  return kind ? { kind } : undefined;
+}
+
+function differingArgument(problems: readonly KindValue[]): Difference | undefined {
   for (const { kind, body, args } of new Map(problems.map((problem) => [problem.kind, problem])).values()) {
     const others = problems.filter((other) => other.kind === kind);
     const differs = (name: string): boolean => others.some((other) => !sameContent(other.args[name], args[name]));
