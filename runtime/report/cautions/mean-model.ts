@@ -12,9 +12,10 @@ import { formatQuantity } from '../../base/units/format.ts';
 import type { Reported, Verdict } from '../answers/selection.ts';
 import { quoted, rounded } from '../answers/words.ts';
 import { CONSENSUS_ERROR, LEAST_CONSENSUS_ERROR } from '../comparison/companions.ts';
+import { namesAlong } from '../comparison/run-curves.ts';
 import { areEqual } from '../comparison/verdict.ts';
 import { isAt } from '../results/finished-points.ts';
-import { curveOf, isOfMeanModel } from '../statistics/curves.ts';
+import { averagesOf, curveOf, isOfMeanModel } from '../statistics/curves.ts';
 import { defineCaution } from './caution.ts';
 
 /** A candidate of a time budget, with its reported value and with the value at its last average. */
@@ -58,46 +59,54 @@ const runsOf = ({ point }: RankedCandidate, { points }: Reported): readonly Summ
   points.find((one) => point && isAt(one, point))?.runs ?? [];
 
 /** Runs on a device, runs with `until`, and records up to version 0.12.0 have no curve at their averages. */
-function lacksAverages(run: SummaryRecord): boolean {
+function lacksAverages(run: SummaryRecord, raced: readonly string[]): boolean {
   const curve = curveOf(run);
-  const distances = curve?.values[CONSENSUS_ERROR] ?? [];
-  return !curve?.atAverages && distances.some((distance) => Number(distance) > LEAST_CONSENSUS_ERROR);
+  if (curve?.atAverages) return !averagesOf(run, raced);
+  return (curve?.values[CONSENSUS_ERROR] ?? []).some((distance) => Number(distance) > LEAST_CONSENSUS_ERROR);
 }
 
 function unpaidArrival(reported: Reported, { comparison }: Verdict): Facts | undefined {
   const races = (comparison?.criteria ?? []).filter(
     ({ form, quantity, levelOf }) => form === 'arrival' && quantity.unit === 's' && isOfMeanModel(levelOf?.label),
   );
+  const { question, study } = reported;
+  const raced = question && races.length > 0 ? namesAlong(question.figure.expr, study.results) : [];
   const unpaid = races
     .flatMap(({ conditions }) => conditions.flatMap(({ ranking }) => ranking))
-    .find((candidate) => !candidate.shortfall && runsOf(candidate, reported).some(lacksAverages));
+    .find((candidate) => !candidate.shortfall && runsOf(candidate, reported).some((run) => lacksAverages(run, raced)));
   return unpaid && { about: 'arrival', name: unpaid.name };
 }
 
 /** A leader of a time budget whose last average is behind the best candidate that it has beaten. */
 function unpaidLead(reported: Reported, { comparison }: Verdict): Facts | undefined {
-  const { run } = reported.study.experiment;
+  const { question, study } = reported;
+  const { run } = study.experiment;
   const isTimeBudget = isOperation('train', run) && run.stop.form === 'budget' && run.stop.budget.axis === 'wallClock';
   const criterion = comparison?.criteria[0];
-  if (!isTimeBudget || !criterion || !isOfMeanModel(criterion.quantity.label)) return undefined;
-  const metric = criterion.quantity.label;
-  const sign = criterion.better === 'lower' ? 1 : -1;
+  if (!isTimeBudget || !criterion) return undefined;
+  // A criterion such as `loss - 0.5` ranks the candidates as its metric does.
+  const { label } = criterion.quantity;
+  const metric =
+    (question?.figure.label === label && study.results.quantities.monotonicIn(question.figure.expr)) || label;
+  if (!isOfMeanModel(metric)) return undefined;
 
   function endingOf(candidate: RankedCandidate): Ending {
-    const curves = runsOf(candidate, reported).map((one) => curveOf(one)?.atAverages);
+    const runs = runsOf(candidate, reported);
+    const curves = runs.map((one) => curveOf(one)?.atAverages);
+    const value =
+      metric === label ? Number(candidate.value) : sampleMean(runs.map((one) => one.metrics[metric] ?? Number.NaN));
     const lastOf = (name: string): number =>
       sampleMean(curves.map((curve) => curve?.values[name]?.at(-1) ?? Number.NaN));
-    return { name: candidate.name, value: Number(candidate.value), paid: lastOf(metric), paidAt: lastOf('wallClock') };
+    return { name: candidate.name, value, paid: lastOf(metric), paidAt: lastOf('wallClock') };
   }
 
   for (const { ranking, nLeaders } of criterion.form === 'arrival' ? [] : criterion.conditions) {
     const beaten = ranking.at(nLeaders);
     if (!beaten || beaten.shortfall) continue;
     const rival = endingOf(beaten);
-    const leader = ranking
-      .slice(0, nLeaders)
-      .map(endingOf)
-      .find(({ paid }) => sign * paid > sign * rival.value);
+    const leaders = ranking.slice(0, nLeaders).map(endingOf);
+    const sign = Math.sign(rival.value - leaders[0]?.value);
+    const leader = leaders.find(({ paid }) => sign * paid > sign * rival.value);
     if (leader) return { about: 'lead', metric, leader, rival };
   }
   return undefined;

@@ -65,6 +65,23 @@ describe('a time to a loss after `for`', () => {
     );
   });
 
+  it('says the same if a chart is applied later to a metric whose averages were not kept', async () => {
+    const lines = periods(0.1, 'for 200 steps');
+    const { records } = await runOf(...lines);
+    const { experiment } = await runOf(...lines, 'chart line(x: wallClock, y: gradientNorm)');
+    const report = createReport(experiment, records);
+    assert.equal(report.comparison?.criteria[0].form, 'arrival');
+    assert.ok(sentenceOf(report, 'training/mean-model'));
+  });
+
+  it('is not equal to an upper bound of the same size', async () => {
+    // The first step of `sgd` solves the problem after 0.9 s, but only every second step is stored.
+    for (const methods of ['sgd(1), localSgd(1, period: 10)', 'localSgd(1, period: 10), sgd(1)']) {
+      const report = await reportOf(APART, `train apart with m ${SYSTEM} for 40 steps`, `vary m = [${methods}]`);
+      assert.match(String(report.answer?.text), /^There is no clear winner/);
+    }
+  });
+
   it('keeps its criterion with a trace, which decides a tie', async () => {
     const lines = [
       'train quadratic([1]) with method across workers(2, computeTime: time) for 400 steps',
@@ -94,6 +111,13 @@ describe('the leader of a time budget', () => {
     const { value, time, rival } = sentenceOf(report, 'training/unpaid-lead')?.data ?? {};
     assert.deepEqual([time, rival], [5.8, 'period = 10']);
     assert.ok(Math.abs(Number(value) - (16 * 0.97 ** 100 + 1) / 2) < 1e-5, String(value));
+  });
+
+  it('gets it also by a criterion that is computed from the loss', async () => {
+    for (const goal of ['minimize loss - 0.5', 'maximize 1 - loss', 'chart line(x: wallClock, y: loss - 0.5)']) {
+      const report = await reportOf(...periods(0.03, 'for 10 s', '10, 50'), goal);
+      assert.match(String(sentenceOf(report, 'training/unpaid-lead')?.text), /its loss is 0\.88, against 0\.72/, goal);
+    }
   });
 
   it('gets none if it also leads with that model', async () => {
