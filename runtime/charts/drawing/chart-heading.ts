@@ -10,10 +10,13 @@ export function titleOfAxes(chart: ChartModel): string {
     : `${y.label} over ${x.label}`;
 }
 
+export const progressTitle = (goal: string): string => `Search progress: ${goal}`;
+
 /** A written title stays as it is. A generated one has the names of its axes in words. */
 export function chartHeading(chart: ChartModel): string {
   const { title, x, y } = chart;
-  if (!chart.isDefault && !title.startsWith(titleOfAxes(chart))) return title;
+  const isGenerated = chart.isDefault || title.startsWith(titleOfAxes(chart)) || title === progressTitle(y.label);
+  if (!isGenerated) return title;
   const labels = [x.label, y.label, ...(chart.kind === 'heatmap' ? [chart.value.label] : [])];
   return withNamesInWords(
     title,

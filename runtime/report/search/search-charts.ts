@@ -1,4 +1,5 @@
 /** Charts that every search has: its progress over the runs, and with two goals the front of both. */
+
 import { directionOfGoal, type Goal } from '../../api/plan.ts';
 import {
   type ChartModelAxis,
@@ -7,6 +8,7 @@ import {
   SEARCH_RUNS,
   type SeriesChartModel,
 } from '../../api/report.ts';
+import { progressTitle } from '../../charts/drawing/chart-heading.ts';
 import { frontOf, isValid, type RankedTrial } from './rank-trials.ts';
 
 export interface NamedSearch extends Pick<ChartSeries, 'axes'> {
@@ -35,7 +37,7 @@ export function progressChart([goal]: readonly Goal[], searches: readonly NamedS
   );
   return {
     kind: isSingle ? 'scatter' : 'line',
-    title: `Search progress: ${goal.label}`,
+    title: progressTitle(goal.label),
     x: { label: SEARCH_RUNS, unit: '', scale: 'linear' },
     y: axisFor(
       goal,

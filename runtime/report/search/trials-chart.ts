@@ -1,7 +1,9 @@
 /** Any metric over the trials of a search in their order, for *Choose axes* on the chart of its progress. */
+
 import type { Figure } from '../../api/plan.ts';
 import { SEARCH_RUNS, type SeriesChartModel } from '../../api/report.ts';
 import { variedAxes } from '../../base/expr/searched-axes.ts';
+import { progressTitle } from '../../charts/drawing/chart-heading.ts';
 import { collectResults } from '../results/results.ts';
 import { cellOf } from '../table/rows.ts';
 import { triedPoints } from './trials.ts';
@@ -24,7 +26,7 @@ export function trialsChart({ expr, label, unit }: Figure, view: View): SeriesCh
   }
   return {
     kind: searches.size === 1 ? 'scatter' : 'line',
-    title: `Search progress: ${label}`,
+    title: progressTitle(label),
     x: { label: SEARCH_RUNS, unit: '', scale: 'linear' },
     y: { label, unit, scale: 'linear' },
     series: [...searches].map(([name, values]) => ({

@@ -31,6 +31,12 @@ describe('`--format summary`', () => {
 });
 
 describe('a headline', () => {
+  it('has the goal of a search in words above its progress', () =>
+    inFolder({ 'a.syncline': GRID.replaceAll('vary', 'search') }, async ({ call }) => {
+      const { stdout } = await call(['run', 'a.syncline', '--format', 'summary']);
+      assert.match(stdout, /Search progress: test accuracy/);
+    }));
+
   it('says that the rest is a tie if no other candidate wins there', async () => {
     const report = await reportOf(
       'allreduce size on switched(16, bandwidth: 16 GB/s, latency: 1 us) using alg',
