@@ -27,7 +27,7 @@ import type { TrialRecord } from '../search/trials.ts';
 import { resultsOfView } from '../search/views.ts';
 import type { Outcome } from '../statistics/outcomes.ts';
 import { bestRuns, tunedCharts, tunedTable } from '../tuned/tuned-charts.ts';
-import { tuningOf } from '../tuned/tuning.ts';
+import { settingsAtEnds, tuningOf } from '../tuned/tuning.ts';
 import { describeChart } from './chart-answer.ts';
 import { finalistNotes } from './finalist-notes.ts';
 import { findingOf } from './finding.ts';
@@ -61,7 +61,8 @@ export function selectFromSearch(
   const isOfPlans = operationOf(experiment.run).isScreened && isSingle;
 
   function judge(): Verdict {
-    const best = (tuning && tunedAnswer(tuning)) ?? ((isOfPlans && bestPlan(ofAll, tried)) || bestOf(data, ofBest));
+    const best =
+      (tuning && tunedAnswer(tuning)) ?? ((isOfPlans && bestPlan(ofAll, tried)) || bestOf(data, ofBest, views));
     const finalists = finalistNotes(experiment, views.ranked, (tuning?.study ?? ofBest).results);
     return { ...best, sentences: [...best.sentences, ...finalists], searches, isFirst: true };
   }
@@ -108,7 +109,7 @@ function bestPlan(trials: Study, points: readonly FinishedPoint[]): Verdict | un
 }
 
 /** Several searches are compared at their best points. */
-function bestOf(report: ExperimentReport, study: Study): Verdict {
+function bestOf(report: ExperimentReport, study: Study, { ranked, representatives }: Views): Verdict {
   const { searches = [] } = report;
   const question = questionOf(study);
   const comparison = question && searches.length > 1 ? compareBy(study, question) : undefined;
@@ -117,7 +118,7 @@ function bestOf(report: ExperimentReport, study: Study): Verdict {
     return {
       sentences: [{ ...verdict, code: BEST_POINT, data: { ...verdict.data, isFound: true } }, second],
       comparison: storedComparison(comparison, study),
-      tuned: comparison,
+      tuned: { comparison, ranked, atEnds: settingsAtEnds(study.planned, ranked, representatives) },
       scoreboard: scoreboardOf(comparison.main, study),
     };
   }

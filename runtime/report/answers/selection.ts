@@ -3,12 +3,13 @@
 import type { ReportComparison } from '../../api/comparison.ts';
 import type { Expr } from '../../api/expr.ts';
 import type { ChartModel, EngineChange, ExperimentReport, HeatmapModel, SearchResult } from '../../api/report.ts';
-import type { Comparison, Standings } from '../comparison/compare.ts';
+import type { Standings } from '../comparison/compare.ts';
 import type { Sentence } from '../comparison/sentences/draft.ts';
 import type { DrawnRuns } from '../default-charts/other-curves.ts';
 import type { Inquiry } from '../question/question.ts';
 import type { FinishedPoint } from '../results/finished-points.ts';
 import type { Results } from '../results/results.ts';
+import type { Tuning } from '../tuned/tuning.ts';
 
 /** `points` are those that the result reports. `study` has all that were tried, and names them. */
 export interface Reported extends Inquiry {
@@ -31,7 +32,7 @@ export interface Verdict {
   /** Absent for test cases, and for a tuned comparison, whose charts already show its criterion. */
   readonly standings?: Standings;
   /** Present if the candidates are ranked at their best settings. */
-  readonly tuned?: Comparison;
+  readonly tuned?: Pick<Tuning, 'comparison' | 'ranked' | 'atEnds'>;
 }
 
 export interface Drawing {

@@ -11,7 +11,8 @@ import type { Standings } from '../comparison/compare.ts';
 import { type Entry, winnerOf } from '../comparison/ranking.ts';
 import { toldStandings } from '../comparison/sentences/describe.ts';
 import type { Study } from '../comparison/study.ts';
-import { varies } from '../comparison/verdict.ts';
+import { areEqual, varies } from '../comparison/verdict.ts';
+import type { RankedTrial } from '../search/rank-trials.ts';
 import { defineCaution } from './caution.ts';
 
 /** The interval over the seeds measures the chosen settings. It omits the error of the choice, which is about this share. */
@@ -29,17 +30,22 @@ export const narrowLead = defineCaution({
   find({ study, isPartial }, { tuned }) {
     const { planned } = study;
     if (!tuned || isPartial || !isOperation('train', planned.run)) return undefined;
+    const { comparison, ranked, atEnds } = tuned;
     const settings = tunedNumbers(study);
     // Without a winner by the main criterion, the second sentence can name one.
-    const standings = [tuned.main, ...toldStandings(tuned)].find(({ rankings }) => rankings.some(winnerOf));
+    const standings = [comparison.main, ...toldStandings(comparison)].find(({ rankings }) => rankings.some(winnerOf));
     // A list of choices cannot be made finer, and tuning does not change the total cost of a training.
     if (!standings || settings.length === 0 || standings.criterion.form === 'total') return undefined;
     const isContinuous = countChoices(planned.axes) === Number.POSITIVE_INFINITY;
-    // Without randomness, a search of a range leaves no gap between its values.
+    // Best values at the ends of their ranges have their own warning.
+    const isAtEnds = settings.every((name) => atEnds.includes(name));
+    // Without randomness, a search of a range leaves no gap, once it has closed in on the rival's best value.
+    const isExact = (lead: TunedLead): boolean =>
+      isContinuous && !isRandom(lead) && (isAtEnds || hasSettled(ranked[lead.rival.point]));
     const narrow = closestLeads(standings).filter(
-      (lead) => lead.share - lead.interval <= TUNING_MARGIN && (isRandom(lead) || !isContinuous),
+      (lead) => lead.share - lead.interval <= TUNING_MARGIN && !isExact(lead),
     );
-    return narrow.length > 0 ? { standings, narrow, settings, isMain: standings === tuned.main } : undefined;
+    return narrow.length > 0 ? { standings, narrow, settings, isMain: standings === comparison.main } : undefined;
   },
   word({ standings, narrow, settings, isMain }, { study: { planned } }) {
     const [{ winner, rival, share, interval }] = narrow;
@@ -71,6 +77,9 @@ function tunedNumbers({ planned, lines }: Study): readonly string[] {
 
 const isAccuracy = ({ criterion: { quantity, better } }: Standings): boolean =>
   better === 'higher' && /accuracy$/i.test(quantity.label);
+
+const hasSettled = ([best, second]: readonly RankedTrial[]): boolean =>
+  !second || areEqual(best.outcome.values[0], second.outcome.values[0]);
 
 const isRandom = ({ winner, rival }: TunedLead): boolean =>
   [winner, rival].some(({ score }) => varies(score) || score.caveat !== undefined);

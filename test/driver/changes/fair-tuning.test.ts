@@ -134,6 +134,19 @@ describe('a narrow lead after tuning', () => {
     assert.deepEqual([resultOf(ofRange).winner, noteOf(ofRange, NARROW)], ['scaled', undefined]);
   });
 
+  it('exists in a range whose few trials have not closed in on the best value', async () => {
+    // Both methods reach the same loss at their best rates, which the range contains.
+    const report = await lastReport(
+      `optimizer scaled(lr: positive) { x = x - 1.6 * lr * gradient }\n${study(
+        'quadratic([1, 100]) with m for 5 steps',
+        'sgd(lr), scaled(lr)',
+        'search lr = 0.0001 .. 0.015 log',
+        'minimize loss within 4 runs',
+      )}`,
+    );
+    assert.match(String(noteOf(report, NARROW)?.text), /by only 4\.\d %.* Raise the budget/);
+  });
+
   itLong('counts the interval against the lead, and asks for seeds only while they are few', async () => {
     const lines = ['search lr = [0.01, 0.1]', 'minimize loss'];
     const onOne = noteOf(await scaled(1.5, 0.5, ...lines), NARROW);
