@@ -121,6 +121,7 @@ describe('an argument of a written loss', () => {
     [false, `${ERROR} + a * penalty(dot(w, w)) / 2`],
     [false, `${ERROR} + (if a > 0 then penalty(a * dot(w, w)) else 0)`],
     [false, 'if a > 0 then fit + penalty(a * dot(w, w)) else fit', `features(data, batch: 0) @ w\nlet fit = ${FIT}`],
+    [true, `${ERROR} + penalty(dot(w, w)) + a * sum(abs(w))`],
     [true, 'if a > 0 then 2 * fit else fit', `features(data, batch: 0) @ w\nlet fit = ${FIT}`],
   ];
 
