@@ -37,7 +37,13 @@ export interface Measured extends Point {
 export const mean = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0) / values.length;
 
 /** Student's t for a 95 % interval, by the number of seeds. */
-const T_VALUES: Readonly<Record<number, number>> = { 2: 12.706, 3: 4.303, 4: 3.182, 5: 2.776, 10: 2.262 };
+const T_VALUES: Readonly<Record<number, number>> = {
+  2: 12.706205,
+  3: 4.302653,
+  4: 3.182446,
+  5: 2.776445,
+  10: 2.262157,
+};
 
 /** Half the width of the 95 % interval of the mean. */
 export function intervalOf(values: readonly number[]): number {

@@ -56,7 +56,9 @@ function judgeBestTrial({ report, points, trials, target, expect }: Evidence): r
   const chosen = best[0] && all.find((trial) => isAt(trial, best[0].axes));
   if (!chosen) return [];
   const better = all.filter((trial) => trial.runs.length >= chosen.runs.length && beatsClearly(trial, chosen));
-  expect(better.length === 0, 'false/best-trial', describe(chosen, ...better));
+  // The answer may report the second best trial, if it says that the fresh seeds have chosen it.
+  const isSecond = report.answer?.sentences?.some(({ code }) => code === 'search/second-finalist');
+  expect(better.length <= (isSecond ? 1 : 0), 'false/best-trial', describe(chosen, ...better));
   const { value, score, scores } = measure(points.find((point) => isAt(point, chosen.at))!, criterion, target);
   expect(score === Infinity || areNear(value, best[0].values[0]), 'false/best-value', String(value));
   const n = scores.length;

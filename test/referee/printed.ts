@@ -34,7 +34,8 @@ export function numbersIn(text: string): readonly PrintedNumber[] {
   return [...text.matchAll(NUMBER)].map(([, whole, decimals = '', exponent = '0', unit = 's']) => {
     const digits = Number(`${whole.replaceAll(',', '')}.${decimals}e${exponent}`);
     const lastDigit = 10 ** (Number(exponent) - decimals.length);
-    const slack = digits >= 1000 ? 0.0051 * digits : Math.min(0.51 * lastDigit, 0.051 * digits);
+    const isPadded = digits >= 1000 && exponent === '0';
+    const slack = isPadded ? 0.0051 * digits : Math.min(0.51 * lastDigit, 0.051 * digits);
     return { value: digits * UNITS[unit], slack: slack * UNITS[unit] };
   });
 }
