@@ -151,7 +151,7 @@ describe('a search', () => {
     assert.deepEqual([report.rows.length, report.progress], [40, { done: 40, total: 40 }]);
     assert.match(
       answersOfSearches(report)[0].best,
-      /s ± \S+ s at .* \(mean of .*10 fresh seeds.*; \d+ s in the search\)(; rate is at the upper end of its range, .*)?$/,
+      /\d ± \S+ s at .* \(mean of .*10 fresh seeds.*; \d+ s in the search\)(; rate is at the upper end of its range, .*)?$/,
     );
     assert.deepEqual(decodeRecords(records.map(encodeRecord).join('')), records);
     assert.deepEqual(readReport(JSON.parse(JSON.stringify(report)))?.searches, report.searches);
