@@ -6,6 +6,9 @@ import { addressOf, type LoadedFile, loadText, readSource } from '../driver/load
 import { modelsOf } from '../driver/with-torch.ts';
 import type { Analyze } from '../language/analyze.ts';
 import type { Setting } from '../language/override.ts';
+import type { KindValue } from '../runtime/api/expr.ts';
+import { sameContent } from '../runtime/base/expr/same-value.ts';
+import { fixedRatesOf } from '../runtime/report/tuned/fixed-rates.ts';
 
 export interface ChosenFile {
   readonly loaded: LoadedFile;
@@ -20,11 +23,14 @@ export async function loadTuned(
   settings: readonly Setting[],
   environment: Environment,
 ): Promise<ChosenFile> {
-  const text = await readSource(file, environment);
-  const original = await loadText(file, text, environment, [], name);
+  const source = await readSource(file, environment);
+  const original = await loadText(file, source, environment, [], name);
   if (!original.planned) return { loaded: original, name };
   const chosen = chooseExperiments(original.planned.plan.experiments, name, file);
   if (chosen.length !== 1) throw new UsageError(`--tune needs one experiment: name one of ${listExperiments(chosen)}`);
+  const ofMethods = await settingsOfMethods(original, chosen[0].name, settings, environment);
+  const { text } =
+    ofMethods.length > 0 ? await loadText(file, source, environment, ofMethods, chosen[0].name) : original;
   const analyze: Analyze = (given, uri, inspect) => environment.analyze(given, uri, inspect, modelsOf(environment));
   const question = { text, uri: addressOf(file, environment), experiment: chosen[0].name };
   const { experiment, edits, note } = await offerTuning(question, { analyze, catalog: environment.catalog });
@@ -33,8 +39,35 @@ export async function loadTuned(
   const head = `// ${file} is unchanged. To keep this experiment, paste it there.`;
   environment.stderr.write(added ? `${head}\n${added.trim().replaceAll('\r', '')}\n\n` : `${note}\n`);
   // At the end, so that messages have the lines of the file. Its own warnings repeat the original's warnings.
-  const loaded = await loadText(file, text + added, environment, settings, experiment);
+  const others = settings.filter((one) => !ofMethods.includes(one));
+  const loaded = await loadText(file, text + added, environment, others, experiment);
   const nLines = text.split('\n').length;
   const issues = loaded.issues.filter((one) => one.severity === 'error' || one.setting || one.place.startLine < nLines);
   return { loaded: { ...loaded, issues }, name: experiment };
+}
+
+/** The settings that change the compared methods. They apply before the tuning, which replaces the rates. */
+async function settingsOfMethods(
+  original: LoadedFile,
+  experiment: string,
+  settings: readonly Setting[],
+  environment: Environment,
+): Promise<readonly Setting[]> {
+  const methodsOf = ({ planned }: LoadedFile): readonly KindValue[] | undefined => {
+    const plan = planned?.plan.experiments.find(({ name }) => name === experiment);
+    const fixed = plan && fixedRatesOf(plan);
+    return fixed?.methods.map(([point]) => fixed.optimizers[point]);
+  };
+  const written = methodsOf(original);
+  const found: Setting[] = [];
+  for (const setting of settings) {
+    try {
+      const methods = methodsOf(await loadText(original.file, original.text, environment, [setting], experiment));
+      if (methods && !sameContent(methods, written)) found.push(setting);
+    } catch (error) {
+      // Only the tuned experiment has the axis of the rates.
+      if (!(error instanceof UsageError)) throw error;
+    }
+  }
+  return found;
 }

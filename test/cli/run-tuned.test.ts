@@ -27,6 +27,30 @@ describe('syncline run --tune', () => {
       }
     }));
 
+  const ofRate = `let rate = 0.01
+experiment e {
+  train quadratic([1, 20]) with m for 100 steps
+  vary m = [sgd(rate), momentum(0.01, 0.5)]
+}
+`;
+  for (const [setting, from, to] of [
+    ['rate=0.09', 'rate = 0.01', 'rate = 0.09'],
+    ['m=[sgd(0.09), adam(0.1)]', '[sgd(rate), momentum(0.01, 0.5)]', '[sgd(0.09), adam(0.1)]'],
+  ])
+    it(`tunes the methods of --set ${setting}, as if the file had them`, () =>
+      inFolder({ 'a.syncline': ofRate, 'b.syncline': ofRate.replace(from, to) }, async ({ call }) => {
+        const set = await call(['run', 'a.syncline', '--tune', '--set', setting]);
+        assert.equal(set.stdout, (await call(['run', 'b.syncline', '--tune'])).stdout);
+        assert.match(set.stdout, /sgd \(lr = 0\.09\)/);
+        assert.doesNotMatch(set.stderr, /no effect/);
+      }));
+
+  it('lets --set replace the rates to try', () =>
+    inFolder({ 'a.syncline': ofRate }, async ({ call }) => {
+      const { stdout } = await call(['run', 'a.syncline', '--tune', '--set', 'lr=[0.02, 0.04]']);
+      assert.match(stdout, /sgd \(lr = 0\.04\)/);
+    }));
+
   it('gives the reason of the button if tuning cannot work', () => {
     const text = STUDY.replace('heavy]', 'heavy]\n  minimize loss / loss[m: plain]');
     return inFolder({ 'a.syncline': text }, async ({ call }) => {
