@@ -86,7 +86,10 @@ describe('vectors on a device', () => {
     assert.ok(!host.notes?.some((note) => note.startsWith('vectors: on the device')), `${host.notes}`);
     assert.ok(device.notes?.includes('vectors: on the device `mock`, in float64'), `${device.notes}`);
     assert.equal(host.metrics.diverged, 0);
-    for (const part of ['particles', 'metrics', 'trace'] as const) assertNear(device[part], host[part], part);
+    for (const part of ['particles', 'metrics'] as const) assertNear(device[part], host[part], part);
+    // A run on a device has no samples at the averages, and its answer says so.
+    const { atAverages: _, ...ofHost } = host.trace ?? {};
+    assertNear(device.trace ?? {}, ofHost, 'trace');
     for (const metric of ['wallClock', 'bytesSent']) assert.equal(device.metrics[metric], host.metrics[metric]);
   }
 
