@@ -46,8 +46,10 @@ describe('syncline run in a terminal', () => {
       ?.filter((name) => !['MiB', 'GB', 's'].includes(name));
     assert.deepEqual(
       names?.filter((name) => !/^[µm]?s$/.test(name)),
-      ['size', 'time', 'efficiency', 'busBandwidth', 'perRank'],
+      ['size', 'efficiency', 'perRank'],
     );
+    // The table of the answer has the others.
+    assert.match(text.slice(claims), /bus bandwidth +time/);
     assert.match(text, /^--all also shows timeLowerBound, algBandwidth/m);
   });
 

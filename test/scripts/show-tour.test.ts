@@ -12,10 +12,7 @@ describe('`npm start`', () => {
     const output = execFileSync(process.execPath, ['scripts/setup/show-tour.mjs'], { encoding: 'utf8' });
     const ringMs = (1000 * 2 * (15 / 16) * 2 ** 26) / 16e9;
     assert.match(output, new RegExp(`experiment trees .*multitree is fastest.* ring █+ ${ringMs.toFixed(3)} ms`, 's'));
-    assert.match(
-      output,
-      /optimizer fewerRounds\(.*experiment training .*fewerRounds reaches a loss .*wallClock \[s\]/s,
-    );
+    assert.match(output, /optimizer fewerRounds\(.*experiment training .*fewerRounds reaches a loss .*time \[s\]/s);
     assert.match(output, /npm run editor\n$/);
     assert.ok(LINES_BEFORE + output.trimEnd().split('\n').length <= 90, output);
   });

@@ -60,7 +60,8 @@ describe('the table of the answer in a terminal', () => {
 
   it('replaces the table of rows unless that adds a point or a column', async () => {
     const hasRows = (one: ExperimentReport): boolean => printed(one, true).some((line) => line.startsWith('├'));
-    assert.equal(hasRows(report), true);
+    assert.equal(hasRows(report), false);
+    assert.equal(hasRows(await reportOf(...SWEEP, SIZES, 'expect efficiency > 0')), true);
     assert.equal(hasRows(await reportOf(...SWEEP, 'vary size = [1 MB]')), false);
     assert.equal(hasRows(await reportOf(...SWEEP, 'vary size = [1 MB]', 'let twice = 2 * time')), true);
   });
