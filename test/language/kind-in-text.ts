@@ -25,6 +25,8 @@ export function fileWith(category: Category, call: string): string {
     return `experiment a { pretrain ${model} with ${call} on ${machine} }`;
   }
   if (category === 'program') return fileWith('division', `parallel(zero: 3, program: ${call})`);
+  if (category === 'scaling' && call.startsWith('diloco'))
+    return fileWith('division', `parallel(zero: 3, sites: 2, between: 10 Gbps, optimizer: ${call})`);
   // In a constant, the laws of optimizers would mean the optimizers of the same names.
   if (category === 'scaling' && !call.includes('powerLaw'))
     return fileWith(
