@@ -49,10 +49,10 @@ for (const [where, start] of HOSTS) {
       await host.page.screenshot({ path: `out/shots/live-${where}-${name}.png` });
     }
 
-    async function chooseY(metric: string): Promise<void> {
+    async function chooseY(metric: string, title = metric): Promise<void> {
       await press(chart().locator('.tool[title^="Choose"]'));
       await chart().getByLabel('y axis', { exact: true }).selectOption(metric);
-      await chart().locator('.axis-title.above', { hasText: metric }).waitFor();
+      await chart().locator('.axis-title.above', { hasText: title }).waitFor();
     }
 
     async function grows(): Promise<void> {
@@ -135,7 +135,7 @@ for (const [where, start] of HOSTS) {
         if (where === 'playground') await host.page.evaluate('performance.now = Number.bind(null, performance.now())');
         await host.run(SIZES);
         await host.panel.locator('.more', { hasText: /\d of 11 columns/ }).waitFor();
-        await chooseY('busBandwidth');
+        await chooseY('busBandwidth', 'bus bandwidth');
         await chart().locator('.plot').scrollIntoViewIfNeeded();
         const { x, y, width, height } = (await chart().locator('.plot').boundingBox())!;
         await host.page.mouse.move(x + 0.5 * width, y + 0.1 * height);
