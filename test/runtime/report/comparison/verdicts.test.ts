@@ -69,6 +69,17 @@ describe('the verdict of trainings that take different times', () => {
     );
   });
 
+  it('races to no loss that the runs only approach', async () => {
+    // After 15 steps, the loss is 0.6 + 4^-15, which a stored curve rounds to 0.6.
+    const { answer } = await reportOf(
+      'problem floor {\nstate w = [1]\nloss = 0.6 + w[0] ^ 2\n}',
+      'train floor with sgd(0.25) across workers(1, computeTime: t) for 15 steps',
+      'vary (name, t) = [("a", 1 s), ("b", 2 s)]',
+    );
+    // 4^-5 is the first power below 0.001.
+    assert.match(answer?.text ?? '', /^`a` reaches a loss of 0\.601 first: 5 s for `a` and 10 s for `b`/);
+  });
+
   it('says "first" only if the stored samples tell the arrivals apart, or the curves are the same', async () => {
     const close = (lr: number) => verdictOf(...race(`("a", 0.001, 1 s), ("b", ${lr}, 1.02 s)`, 'for 900 steps'));
     assert.match(
