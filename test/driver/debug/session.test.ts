@@ -243,6 +243,22 @@ optimizer plain {
     assert.equal(await client.move('continue'), 'breakpoint, worker 3, signs (step 7): result = sign(v)');
   });
 
+  itLong('counts a penalty in the gradient, and evaluates one in a loss', async () => {
+    const problem = `problem ridge {
+      state w = [3]
+      let size = penalty(w[0] ^ 2)
+      loss = (w[0] - 1) ^ 2 / 2 + size
+    }
+    optimizer plain { x = x - 0.1 * gradient }\n`;
+    client = startInProcess(SETUP + problem + train('plain', 2, 'ridge'));
+    assert.match(await client.start([{ at: 'loss = (w[0]' }]), /^breakpoint/);
+    assert.equal(await client.evaluate('size'), '9');
+    assert.equal(await client.evaluate('penalty(2 * w[0])'), '6');
+    await client.setBreakpoints([{ at: 'x = x - 0.1' }]);
+    await client.move('continue');
+    assert.equal(await client.evaluate('gradient[0]'), '8');
+  });
+
   it('shows vectors by layer', async () => {
     const layered = 'optimizer layered {\n  for each layer {\n    x = x - 0.1 * gradient\n  }\n}\n';
     const problem = 'problem two { state w = normal(3, 4)  state b = normal(3)  loss = sum(w ^ 2) + sum(b ^ 2) }\n';
