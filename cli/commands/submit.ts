@@ -19,6 +19,7 @@ import type { Experiment } from '../../runtime/api/plan.ts';
 import { torchFileIn, torchValueIn } from '../../runtime/api/torch.ts';
 import { withRelativeAddresses } from '../../runtime/base/files/relative-paths.ts';
 import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
+import { hashOfPlugins } from '../../runtime/host/plugins/plugin-inputs.ts';
 import { devicesOf } from '../../runtime/host/torch/placement.ts';
 import { canonicalJson } from '../../runtime/operations/content-id.ts';
 import { findShards } from '../shards/find-shards.ts';
@@ -121,7 +122,12 @@ export async function submit(
   const isRunning = submission && (await isThere(submission));
   if (!isRunning) {
     const models = experiments.flatMap((one) => torchValueIn(one) ?? []).map((value) => torchFileIn(value).uri);
-    if (submission && findShards(shards, cwd).size > 0 && (await haveChanged(models, submission, environment))) {
+    const hasShards = findShards(shards, cwd).size > 0;
+    if (
+      submission &&
+      hasShards &&
+      ((await haveChanged(models, submission, environment)) || (await haveOtherPlugins(shards, environment)))
+    ) {
       const aside = `${shards}-of-job-${submission.array}`;
       renameSync(path.resolve(cwd, shards), path.resolve(cwd, aside));
       stderr.write(`${out}: the earlier results are now in ${aside}\n`);
@@ -166,6 +172,17 @@ async function haveChanged(
     stderr.write('this submission is from Syncline 0.5, which did not record the data of its models\n');
   const changes = inputs?.map((stored, index) => torch?.call(models[index], 'changedInput', { stored })) ?? [];
   return (await Promise.all(changes)).some(Boolean);
+}
+
+/** Whether a plugin was edited after a shard had run, which the plan does not show. */
+async function haveOtherPlugins(shards: string, { cwd, plugins, stderr }: Environment): Promise<boolean> {
+  if (!plugins.files?.length) return false;
+  const current = hashOfPlugins(plugins.files);
+  const isEdited = (await readShards([shards], cwd)).some(
+    ({ header }) => (header.shard.plugins ?? current) !== current,
+  );
+  if (isEdited) stderr.write('a plugin has changed, so all tasks run again\n');
+  return isEdited;
 }
 
 async function isThere(submission: Submission): Promise<boolean> {

@@ -1,6 +1,10 @@
 /** Joins the shards of an experiment to the result of a whole run, or explains why that is not possible. */
 import path from 'node:path';
+import { count as counted } from '../../driver/count.ts';
+import type { Note } from '../../runtime/api/note.ts';
 import type { EndRecord, HeaderRecord, RunRecord } from '../../runtime/api/run.ts';
+import { groupBy } from '../../runtime/base/group-by.ts';
+import { warningNote, withNotes } from '../../runtime/base/notes/note.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import { inOrderOfRuns } from '../../runtime/base/records/in-order.ts';
 import { canonicalJson } from '../../runtime/operations/content-id.ts';
@@ -55,10 +59,10 @@ function groupsOf(shards: readonly ShardFile[]): ShardFile[][] {
   return [...groups.values()].sort((a, b) => b.length - a.length);
 }
 
-/** Identifies the run of a shard: its header without the index and the path of the file. */
+/** Identifies the run of a shard: its header without the index, the inputs and the path of the file. */
 function keyOf({ origin, shard, ...header }: HeaderRecord): string {
   const from = origin && { ...origin, file: path.basename(origin.file) };
-  return canonicalJson({ ...header, origin: from, shard: { ...shard, index: 0 } });
+  return canonicalJson({ ...header, origin: from, shard: { ...shard, index: 0, inputs: undefined } });
 }
 
 function differenceOf(one: ShardFile['header'], other: ShardFile['header']): string {
@@ -84,6 +88,22 @@ function recordsOf(shards: readonly ShardFile[]): readonly RunRecord[] {
   const ends = shards.flatMap(({ records }) => records.filter((record): record is EndRecord => record.type === 'end'));
   const sum = (of: (end: EndRecord) => number): number => ends.reduce((total, end) => total + of(end), 0);
   const end = { ...ends[0], nSucceeded: sum(({ nSucceeded }) => nSucceeded), nFailed: sum(({ nFailed }) => nFailed) };
-  const runs = shards.flatMap(({ records }) => records.filter(({ type }) => type === 'summary' || type === 'failure'));
+  const warnings = inputWarnings(shards);
+  const runs = shards
+    .flatMap(({ records }) => records.filter(({ type }) => type === 'summary' || type === 'failure'))
+    .map((record) => (record.type === 'summary' && warnings.length > 0 ? withNotes(record, warnings) : record));
   return inOrderOfRuns([whole, ...runs, end]);
+}
+
+/** Such shards are still joined, because a file such as a log or a local cache can differ without any effect. */
+function inputWarnings(shards: readonly ShardFile[]): readonly Note[] {
+  const inputs = shards.flatMap(({ header }) => Object.entries(header.shard.inputs ?? {}));
+  const changed = [...groupBy(inputs, ([name]) => name)]
+    .filter(([, read]) => read.some(([, hash]) => hash !== read[0][1]))
+    .map(([name]) => name)
+    .sort();
+  if (changed.length === 0) return [];
+  const others = changed.length > 1 ? ` and of ${counted(changed.length - 1, 'other input')}` : '';
+  const text = `the shards have read different versions of \`${changed[0]}\`${others}, so their points may not be comparable; run them again with the same inputs`;
+  return [warningNote('result/mixed-inputs', text)];
 }

@@ -1,6 +1,13 @@
 /** Joins the reports of compared runs into one table and common charts. */
 
+import type { Note } from '../../runtime/api/note.ts';
 import type { Cell, ChartModel, ExperimentReport, ReportColumn } from '../../runtime/api/report.ts';
+import { groupBy } from '../../runtime/base/group-by.ts';
+import { continued } from '../../runtime/base/notes/answer.ts';
+import { noteFields, warningNote } from '../../runtime/base/notes/note.ts';
+import { PLAIN_TEXT } from '../../runtime/base/notes/read-plain-text.ts';
+import { quoted } from '../../runtime/charts/sentences/words.ts';
+import { sortNotes } from '../../runtime/report/notes/headline.ts';
 import { ABSENT, type ComparedRun, inSweep } from './compared-runs.ts';
 import { chartGroups, joinCharts } from './join-charts.ts';
 import { isStack } from './join-stacks.ts';
@@ -45,7 +52,10 @@ export function joinReports(runs: readonly ComparedRun[]): ExperimentReport {
     asked: [...new Set(reports.flatMap(({ asked = [] }) => asked))].filter((name) => Object.hasOwn(noMetrics, name)),
     directions: Object.fromEntries(reports.flatMap(({ directions = {} }) => Object.entries(directions))),
     engines: [],
-    notes: [...mixed].map((name) => `\`${name}\` has different units in these runs, and is not compared`),
+    ...noteFields([
+      ...warningsOfRuns(runs),
+      ...[...mixed].map((name) => `\`${name}\` has different units in these runs, and is not compared`),
+    ]),
     rows: runs.flatMap((run) => run.report.rows.map((row) => placed(run, { ...noMetrics, ...row }))),
     statistics: runs.flatMap((run) =>
       (run.report.statistics ?? []).map((point) => ({ ...point, axes: placed(run, point.axes) })),
@@ -64,6 +74,25 @@ export function joinReports(runs: readonly ComparedRun[]): ExperimentReport {
       ...(seeds.size === 1 && { seeds: reports[0].progress.seeds }),
     },
   };
+}
+
+/** What makes a run doubtful also makes its comparison doubtful. Each kind of warning is quoted once, from its latest run. */
+function warningsOfRuns(runs: readonly ComparedRun[]): readonly Note[] {
+  const all = runs.flatMap(({ name, report }) =>
+    sortNotes(report).warnings.flatMap((note) => (note.role === 'warning' ? { name, note } : [])),
+  );
+  return [...groupBy(all, ({ note }) => (note.code === PLAIN_TEXT ? note.text : note.code)).values()].flatMap(
+    (alike) => {
+      const names = [...new Set(alike.map(({ name }) => name))];
+      const latest = names[names.length - 1];
+      const nOthers = names.length - 1;
+      const others =
+        nOthers === 0 ? '' : `, and likewise in ${nOthers === 1 ? quoted(names[0]) : `${nOthers} other runs`}`;
+      return alike
+        .filter(({ name }) => name === latest)
+        .map(({ note }) => warningNote(note.code, `In ${quoted(latest)}${others}: ${continued(note.text)}`));
+    },
+  );
 }
 
 /** The joined charts, in the order of `chartGroups`, and then the main metric, unless stacked bars already rank all runs by it. */

@@ -169,6 +169,8 @@ export interface AxisEffect {
 
 export interface ReportComparison {
   readonly roles: Readonly<Record<string, AxisRole>>;
+  /** For each axis, the arguments that read it, such as `optimizer.lr`. Absent up to version 0.12.0. */
+  readonly paths?: Readonly<Record<string, readonly string[]>>;
   /** The axes that compete. If there are none, one ranking orders all points, and it has no winner. */
   readonly candidates: readonly string[];
   /** `minimize` or `maximize` has chosen the criterion. Absent up to version 0.10.0. */

@@ -31,3 +31,20 @@ experiment idle {
   vary n = [1, 2]
 }
 `;
+
+/** A plugin with the loss `x ^ 2 / 2`. `start` is the code of the first x. */
+export const bowlFrom = (start: string): string => `import { definePlugin, defineProblem } from 'syncline/plugin';
+      const bowl = defineProblem({
+        name: 'bowl', summary: 'A bowl.', doc: 'A bowl.', params: {}, examples: ['bowl'],
+        metrics: [{ name: 'loss', unit: '', fold: 'last', doc: 'Half the square.' }],
+        facts: () => ({ dimension: 1, role: 'minimum' }),
+        build: () => ({
+          dimension: 1,
+          start: (x) => void x.fill(${start}),
+          gradient: (x, out) => void (out[0] = x[0]),
+          measure: (x) => ({ loss: x[0] ** 2 / 2 }),
+        }),
+      });
+      export default definePlugin({ apiVersion: 1, kinds: [bowl] });`;
+
+export const BOWL = 'experiment e { train bowl with sgd(lr) for 5 steps\nvary lr = [0.1, 0.3] }';

@@ -3,7 +3,7 @@ import { appendFileSync, copyFileSync, readdirSync, readFileSync, rmSync, writeF
 import path from 'node:path';
 import { itLong } from '../size.ts';
 import { type Folder, inFolder, inFolderWithSharedPlugins } from './call-cli.ts';
-import { RINGS } from './sample-files.ts';
+import { BOWL, bowlFrom, RINGS } from './sample-files.ts';
 
 const SWEEP = ['--set', 'size=1 KiB .. 64 MiB by *2', '--set', 'alg=[ring, ring(order: rank)]'];
 const FILES = { 'rings.syncline': RINGS };
@@ -71,21 +71,12 @@ describe('syncline run --shard', () => {
   );
 
   itLong('does not let `merge` join shards from before and after an edit of a plugin', () => {
-    const plugin = (start: number): string => `import { definePlugin, defineProblem } from 'syncline/plugin';
-      const bowl = defineProblem({
-        name: 'bowl', summary: 'A bowl.', doc: 'A bowl.', params: {}, examples: ['bowl'],
-        metrics: [{ name: 'loss', unit: '', fold: 'last', doc: 'Half the square.' }],
-        facts: () => ({ dimension: 1, role: 'minimum' }),
-        build: () => ({
-          dimension: 1,
-          start: (x) => void x.fill(${start}),
-          gradient: (x, out) => void (out[0] = x[0]),
-          measure: (x) => ({ loss: x[0] ** 2 / 2 }),
-        }),
-      });
-      export default definePlugin({ apiVersion: 1, kinds: [bowl] });`;
-    const text = 'experiment e { train bowl with sgd(lr) for 5 steps\nvary lr = [0.1, 0.3] }';
-    const files = { 'a.syncline': text, 'one.mjs': plugin(1), 'moved.mjs': plugin(1), 'edited.mjs': plugin(10) };
+    const files = {
+      'a.syncline': BOWL,
+      'one.mjs': bowlFrom('1'),
+      'moved.mjs': bowlFrom('1'),
+      'edited.mjs': bowlFrom('10'),
+    };
     return inFolder(files, async ({ call }) => {
       const run = (module: string, shard: string) =>
         call(['--plugin', `./${module}.mjs`, 'run', 'a.syncline', '--shard', shard, '--out', 'parts']);
@@ -96,6 +87,21 @@ describe('syncline run --shard', () => {
       assert.match((await call(['merge', 'parts'])).stdout, /lr = 0.3 ends with the lowest loss/);
     });
   });
+
+  itLong('lets `merge` warn of shards whose plugin has read other values of a variable', () =>
+    inFolder({ 'a.syncline': BOWL, 'bowl.mjs': bowlFrom('Number(process.env.BOWL_START)') }, async ({ call }) => {
+      async function mergeWith(...starts: string[]): Promise<string> {
+        for (const [index, start] of starts.entries()) {
+          process.env.BOWL_START = start;
+          await call(['--plugin', './bowl.mjs', 'run', 'a.syncline', '--shard', `${index}/2`, '--out', 'parts']);
+        }
+        delete process.env.BOWL_START;
+        return (await call(['merge', 'parts'])).stdout;
+      }
+      assert.match(await mergeWith('1', '10'), /different versions of `process\.env\.BOWL_START`/);
+      assert.doesNotMatch(await mergeWith('10', '10'), /different versions/);
+    }),
+  );
 
   itLong('lets `merge` write a table for each experiment', () =>
     inFolder(

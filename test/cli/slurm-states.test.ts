@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { statesOf } from '../../cli/slurm/slurm.ts';
+import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
-import { RINGS } from './sample-files.ts';
+import { BOWL, bowlFrom, RINGS } from './sample-files.ts';
 import { withCommands } from './with-commands.ts';
 
 /** Answers of `squeue` for an array job. */
@@ -41,4 +42,27 @@ describe('the state of a Slurm job', () => {
         assert.match(stderr, /\nerror: no task produced results: see their logs in `results\/rings\/slurm`/);
       },
     ));
+
+  itLong('with finished tasks is submitted again only after an edit of a plugin', () =>
+    inFolder(
+      {
+        sbatch: '#!/bin/sh\necho 7\n',
+        squeue: '#!/bin/sh\necho COMPLETED\n',
+        scontrol: "#!/bin/sh\necho 'MaxArraySize = 1001'\n",
+        'a.syncline': BOWL,
+        'one.mjs': bowlFrom('1'),
+        'edited.mjs': bowlFrom('10'),
+      },
+      async ({ path: folder, call }) => {
+        const submit = (plugin: string) =>
+          withCommands(folder, ['sbatch', 'squeue', 'scontrol'], () =>
+            call(['--plugin', plugin, 'submit', 'a.syncline', '--slurm', '--tasks', '1', '--detach']),
+          );
+        await submit('./one.mjs');
+        await call(['--plugin', './one.mjs', 'run', 'a.syncline', '--shard', '0/1', '--out', 'results/a/shards']);
+        assert.doesNotMatch((await submit('./one.mjs')).stderr, /submitted 1 task/);
+        assert.match((await submit('./edited.mjs')).stderr, /a plugin has changed.*submitted 1 task/s);
+      },
+    ),
+  );
 });

@@ -93,6 +93,54 @@ describe('compared runs', () => {
     }));
 });
 
+describe('the answer of a comparison', () => {
+  const noisy = (lr: number, lines = ''): string =>
+    `experiment study {\n train softmaxRegression(iris, batch: 2) with sgd(${lr}) for 50 steps\n ${lines}\n}`;
+
+  itLong('keeps the warnings of its runs', () =>
+    inProject(async (project) => {
+      // Ten workers that take turns on ten cyclic labels get one class each.
+      const dealt = (lr: number): string =>
+        `experiment study { train softmaxRegression(digits, split: dealt) with sgd(${lr}) across workers(10) for 2 steps }`;
+      const { joined } = await compare(project, dealt(0.1), dealt(0.2));
+      assert.equal(joined.notes?.length, 1);
+      assert.match(
+        joined.notes[0],
+        /^In `lr 0\.2`, and likewise in `lr 0\.1`: `split: dealt` gives the 10 workers different data/,
+      );
+    }),
+  );
+
+  itLong('lets one seed beat several only outside of their spread', () =>
+    inProject(async (project) => {
+      const { reported } = await compare(project, noisy(0.5, 'repeat 8'), noisy(0.55), noisy(0.01));
+      const losses = reported[0].report.rows.map(({ loss }) => Number(loss));
+      const [lucky, slow] = [1, 2].map((i) => Number(reported[i].report.rows[0].loss));
+      assert.ok(Math.min(...losses) < lucky && lucky < Math.max(...losses) && slow > 2 * Math.max(...losses));
+      const answerWith = (i: number): string =>
+        joinReports(comparedRuns([reported[0], reported[i]])).answer?.text ?? '';
+      assert.match(answerWith(1), /no clear winner/);
+      assert.match(answerWith(2), /^`lr 0\.5, seeds 8` ends with the lowest loss/);
+    }),
+  );
+
+  itLong('names no winner of different collectives', () =>
+    inProject(async (project) => {
+      const timed = (line: string): string => `experiment study { ${line} }`;
+      await project.run(timed('allreduce 1 MB on ring(4, bandwidth: 1 GB/s) using ring'));
+      const { joined } = await compare(project, timed('allgather 1 MB on ring(4, bandwidth: 1 GB/s) using bruck'));
+      assert.match(joined.answer?.text ?? '', /^The time ranges from/);
+    }),
+  );
+
+  itLong('names no new winner after an axis was renamed', () =>
+    inProject(async (project) => {
+      const sweeps = ['lr', 'rate'].map((name) => train(`sgd(${name})`, `vary ${name} = [0.1, 0.5]`));
+      assert.doesNotMatch((await compare(project, ...sweeps)).joined.answer?.text ?? 'Now', /Now/);
+    }),
+  );
+});
+
 describe('the charts of a comparison', () => {
   itLong('connect only runs that differ in one number, and rank all others', () =>
     inProject(async (project) => {

@@ -50,4 +50,14 @@ describe('a repeated submission of a PyTorch sweep', () => {
     assert.deepEqual(await submit(8, -1), { losses: [7, 7], trained: [1, 2] });
     assert.equal(readdirSync(path.join(folder, 'out')).filter((name) => name.startsWith('shards-of-job')).length, 1);
   });
+
+  it('by hand gets a warning if the data have changed between two shards', async () => {
+    env.FAILING = '-1';
+    for (const index of [0, 1]) {
+      write('offset.txt', String(5 + index));
+      await once(start('run', 'a.syncline', '--shard', `${index}/2`, '--out', 'parts'), 'close');
+    }
+    await once(start('merge', 'parts'), 'close');
+    assert.match(read('parts/e.json'), /different versions of `offset\.txt`,/);
+  });
 });

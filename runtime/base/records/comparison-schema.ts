@@ -70,6 +70,7 @@ const effect = v.object({
 
 export const comparisonSchema = v.object({
   roles: valuesByName(v.picklist(AXIS_ROLES)),
+  paths: v.exactOptional(valuesByName(v.array(v.string()))),
   candidates: v.array(v.string()),
   hasGoal: flag,
   criteria: v.array(criterion),

@@ -19,7 +19,10 @@ const PARTS: readonly (readonly [RegExp, Part])[] = [
   [/^(optimizer|algorithm|division|overlap|routes)\b/, 'method'],
   [/^workers\.(aggregator|barrier|compress|division|errorFeedback|feedback)/, 'method'],
   [/^(problem|workload)\.batch$/, 'batch'],
-  [/^(size|messages|operation|workload|tokens|untilLoss|until|problem\.data|workers\.gradient)\b|^problem$/, 'work'],
+  [
+    /^(size|messages|operation|collective|workload|tokens|untilLoss|until|problem\.data|workers\.gradient)\b|^problem$/,
+    'work',
+  ],
   [/^workers\.attack\b/, 'other'],
   [/^(topology|workers)\b/, 'system'],
   [/^(stop|steps|within|epochs|\w+Budget)$/, 'budget'],
@@ -32,6 +35,8 @@ export interface AxisUse {
   /** Whether its values are components, words or booleans. */
   readonly isNamed: boolean;
   readonly parts: ReadonlySet<Part>;
+  /** The arguments that read it, such as `optimizer.lr`. */
+  readonly paths: readonly string[];
 }
 
 export interface Line {
@@ -69,6 +74,7 @@ function useOf(name: string, values: readonly Value[], paths: Iterable<string> =
   return {
     name,
     isNamed: values.some(isNamed),
+    paths: [...paths].sort(),
     parts: new Set([...paths].map((path) => (isModel(path) ? 'other' : partAt(path)))),
   };
 }

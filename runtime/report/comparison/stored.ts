@@ -27,6 +27,7 @@ export function storedComparison({ main, others }: Comparison, study: Study, tre
   const effects = effectsOf(main)?.map(({ sweeps: _, ...effect }) => effect);
   return {
     roles: Object.fromEntries(study.lines.flatMap(({ role, axes }) => axes.map(({ name }) => [name, role]))),
+    paths: Object.fromEntries(study.lines.flatMap(({ axes }) => axes.map(({ name, paths }) => [name, paths]))),
     candidates: main.field.candidates,
     ...(goalsOf(study.planned).length > 0 && { hasGoal: true }),
     criteria: [main, ...others].map((standings) => storedStandings(standings, study)),

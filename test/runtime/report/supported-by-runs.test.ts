@@ -33,6 +33,14 @@ describe('a rerun with a renamed axis', () => {
   });
 });
 
+describe('a rerun with another axis', () => {
+  it('pairs no points, although the axes share their values', async () => {
+    const sweep = (optimizer: string, axis: string) =>
+      reportOf(`train quadratic([1]) with ${optimizer} for 10 steps`, `vary ${axis} = [0.1, 0.5]`);
+    assert.equal(describeRerun(await sweep('momentum(lr)', 'lr'), await sweep('momentum(0.1, mu)', 'mu')), undefined);
+  });
+});
+
 describe('the explanation of a goal in dollars', () => {
   itLong('lists a rate that reaches the target in fewer steps', () => {
     // The target needs ln(0.002) / (2 ln(1 - lr)) steps: 3,106 at 0.001, and 413 at 0.0075.

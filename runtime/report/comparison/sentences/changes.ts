@@ -94,8 +94,11 @@ function winnerChange(before: StoredRun, after: StoredRun): string | undefined {
   if (!then || !now || then.form !== now.form || then.nConditions > 1 || now.nConditions > 1) return undefined;
   const [{ winner: earlier }] = then.conditions;
   const [{ winner, level, ranking }] = now.conditions;
-  // An added candidate can change the short names of the others.
-  const isSame = JSON.stringify(ranking[0]?.axes) === JSON.stringify(then.conditions[0].ranking[0]?.axes);
+  // An added candidate can change the short names of the others, and so can a renamed axis.
+  const [valuesThen, valuesNow] = [then.conditions[0].ranking[0], ranking[0]].map((first) =>
+    JSON.stringify(Object.values(first?.axes ?? {})),
+  );
+  const isSame = valuesThen === valuesNow;
   if (winner === earlier || (winner && earlier && isSame)) return undefined;
   if (!winner) return `${quoted(earlier ?? '')} is no longer the only leader.`;
   return `Now ${quoted(winner)} ${storedLeadWords(now, level)}${earlier ? `, instead of ${quoted(earlier)}` : ''}.`;

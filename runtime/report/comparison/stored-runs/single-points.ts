@@ -37,7 +37,12 @@ export function compareSinglePoints(runs: readonly StoredRun[], criterion: Crite
 }
 
 function fieldOf(runs: readonly StoredRun[]): Field {
-  const line = runs[0].changes.map(({ path, isNamed }) => ({ name: path, isNamed, parts: new Set([partAt(path)]) }));
+  const line = runs[0].changes.map(({ path, isNamed }) => ({
+    name: path,
+    isNamed,
+    paths: [path],
+    parts: new Set([partAt(path)]),
+  }));
   const haveOwnTasks = line.some(changesWork);
   const areRivals = !haveOwnTasks && roleOf(line) !== 'condition';
   const positions = runs.flatMap(({ position }) => position ?? []);

@@ -40,7 +40,7 @@ export function changesBetween(
   return groupBy(changes, ({ candidate }) => candidate);
 }
 
-/** The keys `values` and `names` list the axes in an order that `other` shares. */
+/** The keys `values` and `names` match a point of `other` only if both reports have the same axes. */
 function namedPoints(report: ExperimentReport, other: ExperimentReport) {
   const points = pointsOfReport(report);
   const axes = report.axes.filter(({ name }) => name !== 'seed');
@@ -55,12 +55,11 @@ function namedPoints(report: ExperimentReport, other: ExperimentReport) {
     }),
   );
   const ranked = report.comparison?.criteria[0].conditions[0]?.ranking ?? [];
-  // Renamed axes come last, in the order of the file, so that a new name does not move one into the place of another.
-  const isShared = ({ name }: ReportColumn): boolean => other.axes.some((axis) => axis.name === name);
-  const sorted = [
-    ...axes.filter(isShared).sort((a, b) => (a.name < b.name ? -1 : 1)),
-    ...axes.filter((axis) => !isShared(axis)),
-  ];
+  // An axis that only one run has is identified by the arguments that read it, which a new name does not change.
+  const identityOf = ({ name }: ReportColumn): string =>
+    other.axes.some((axis) => axis.name === name) ? name : `[${report.comparison?.paths?.[name] ?? ''}]`;
+  const sorted = axes.toSorted((a, b) => identityOf(a).localeCompare(identityOf(b), 'en'));
+  const identities = sorted.map(identityOf);
   return points.map((point) => {
     const nameBy = (some: readonly ReportColumn[]): string =>
       some.map((axis) => headings.get(axis)?.get(placeOf(point, axis))).join(', ');
@@ -69,8 +68,8 @@ function namedPoints(report: ExperimentReport, other: ExperimentReport) {
     );
     return {
       point,
-      values: JSON.stringify(sorted.map((axis) => placeOf(point, axis))),
-      names: nameBy(sorted),
+      values: JSON.stringify([identities, sorted.map((axis) => placeOf(point, axis))]),
+      names: JSON.stringify([identities, nameBy(sorted)]),
       name: nameBy(axes),
       place: known ? ranked.indexOf(known) : ranked.length,
       candidate: known?.name || nameBy(competing.length > 0 ? competing : axes),
