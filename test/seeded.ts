@@ -2,8 +2,9 @@
 import { randomInt } from 'node:crypto';
 import type { RandomStream } from '../runtime/api/random.ts';
 import { createStream } from '../runtime/base/random/random-stream.ts';
+import ofRelease from './seed.json' with { type: 'json' };
 
-const given = process.env.SYNCLINE_SEED ?? '20261126';
+const given = process.env.SYNCLINE_SEED ?? ofRelease.seed;
 
 export const SEED = given === 'random' ? randomInt(2 ** 31) : Math.abs(Number(given));
 

@@ -37,6 +37,7 @@ const checks = {
     const tagged = process.env.GITHUB_REF_TYPE === 'tag' ? process.env.GITHUB_REF_NAME : `v${version}`;
     const found = {
       'the tag': tagged.replace(/^v/, ''),
+      'the release of the seed in test/seed.json': JSON.parse(read('test/seed.json')).release,
       'CITATION.cff': parse(read('CITATION.cff')).version,
       'the first release in CHANGELOG.md': /^## (\d\S*)/m.exec(read('CHANGELOG.md'))?.[1],
     };

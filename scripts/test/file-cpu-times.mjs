@@ -23,6 +23,8 @@ export function collectFileCpuTimes(report) {
     const totals = new Map();
     for (const line of readFileSync(report, 'utf8').trimEnd().split('\n')) {
       const [seconds, file] = line.split('\t');
+      // Tests of new plugins start Mocha in temporary folders, whose time their own files already include.
+      if (file.startsWith('..')) continue;
       totals.set(file, (totals.get(file) ?? 0) + Number(seconds));
     }
     const sorted = [...totals].sort((a, b) => b[1] - a[1]);

@@ -29,7 +29,7 @@ const SUITES = /** @type {readonly (keyof typeof PATHS)[]} */ (Object.keys(PATHS
 
 export const USAGE = `Usage: npm test [-- OPTIONS] [FILE...]
 
-Without options: lint, types and the unit tests, the long ones at a reduced size.
+Without options: lint, types and the quick unit tests.
 
   --complete    every suite and every test; random and generated cases as a sample
   --exhaustive  the same with all cases

@@ -2,5 +2,5 @@
 // test:unit` uses other inputs, and `SYNCLINE_SEED=NUMBER` those of a printed failure.
 const fc = require('fast-check');
 
-const given = process.env.SYNCLINE_SEED ?? '20261126';
+const given = process.env.SYNCLINE_SEED ?? require('../../test/seed.json').seed;
 if (given !== 'random') fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: Number(given) });

@@ -14,6 +14,7 @@ import {
   missingForVsCode,
 } from './missing-tools.mjs';
 import { suiteOf } from './options.mjs';
+import { isQuick } from './quick-files.mjs';
 
 /** @import { Options, Suite } from './options.mjs' */
 /** @import { Step } from './run-steps.mjs' */
@@ -39,7 +40,7 @@ const UNIT_SETTINGS = [
     : []),
 ];
 /** The longest files run first, so that no process waits for one of them at the end. */
-const LONGEST = ['test/examples/examples.test.ts', 'test/authoring/authoring.test.ts', 'test/language/fuzz.test.ts'];
+const LONGEST = ['test/examples/examples.test.ts', 'test/twins/twins.test.ts', 'test/authoring/authoring.test.ts', 'test/language/fuzz.test.ts'];
 /** A window of VS Code or a browser sometimes loses a key or a frame on a busy machine. */
 const WINDOW_ATTEMPTS = 2;
 
@@ -66,6 +67,7 @@ export function stepsOf({ size, suites, files, grep }) {
   // The unit tests should end last, because only they can use all cores.
   const niceness = hasWindows ? { unit: 6, others: 4 } : {};
   const unitFiles = filesOf('unit');
+  const onlyQuick = size === 'reduced' && grep === undefined;
   const jobs = Math.min(os.availableParallelism(), 4, unitFiles.length || 4);
 
   /** @type {readonly (Step & { readonly suites?: readonly Suite[], readonly isDone?: boolean })[]} */
@@ -102,7 +104,7 @@ export function stepsOf({ size, suites, files, grep }) {
         ...[node, ...UNIT_SETTINGS, MOCHA, '--exit', '--reporter', 'test/result-reporter.cjs', ...filter],
         ...(jobs > 1 ? ['--parallel', '--jobs', String(jobs)] : []),
         // A command line of Windows is too short for all files.
-        ...(unitFiles.length > 0 ? unitFiles : ['--config', withFiles('unit', '.mocharc.json', allUnitFiles(size))]),
+        ...(unitFiles.length > 0 ? unitFiles : ['--config', withFiles('unit', '.mocharc.json', allUnitFiles(onlyQuick))]),
       ],
     },
     {
@@ -199,19 +201,16 @@ export function stepsOf({ size, suites, files, grep }) {
   return steps.filter((step) => !step.isDone && (step.suites?.some((suite) => suites.includes(suite)) ?? true));
 }
 
-/**
- * The tests of the example plugins are written for their readers, and have no reduced size.
- * @type {(size: Options['size']) => readonly string[]}
- */
-function allUnitFiles(size) {
-  const found = (size === 'reduced' ? ['test'] : ['test', 'examples'])
+/** @type {(onlyQuick: boolean) => readonly string[]} */
+function allUnitFiles(onlyQuick) {
+  const found = ['test', 'examples']
     .flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(
         (file) => `${folder}/${file.replaceAll('\\', '/')}`,
       ),
     )
     .filter((file) => file.endsWith('.test.ts'));
-  return [...new Set([...LONGEST, ...found])];
+  return [...new Set([...LONGEST, ...found])].filter((file) => !onlyQuick || isQuick(file));
 }
 
 /**

@@ -29,14 +29,12 @@ export function summarize(outcomes, { size }, seconds, cpuTimes) {
   const nFailed = total(({ state, results }) =>
     state === 'failed' || state === 'left out' ? Math.max(1, results?.failed ?? 0) : 0,
   );
-  const nPending = total(({ results }) => results?.pending);
   const notes = outcomes.flatMap(({ step, state, reason, unsteady }) => {
     if (state === 'left out') return `left out, which counts as failed: ${step.name}: ${reason}`;
     if (state === 'not started') return `not started, because an earlier step has failed: ${step.name}`;
     return unsteady ? `unsteady, passed in the second attempt: ${unsteady.map(({ title }) => title).join('; ')}` : [];
   });
-  if (size === 'reduced' && nPending > 0)
-    notes.push(`${nPending} long tests are left to \`npm test -- --complete\`, which also runs the other suites.`);
+  if (size === 'reduced') notes.push('`npm test -- --complete` runs all tests.');
   const cpuTime = formatSeconds(total(({ cpuSeconds }) => cpuSeconds));
   const cpu = cpuTimes ? `, and ${cpuTime} of CPU time (by test file: ${cpuTimes})` : '';
   const lines = [

@@ -1,0 +1,43 @@
+// The test files of `npm test` without options. All others run in `npm test -- --complete`.
+
+/**
+ * CPU seconds that these files may take together in `test/cpu-times.tsv`. With the build, the types and the linter, two
+ * cores then need less than three minutes.
+ */
+export const QUICK_BUDGET = 200;
+
+/** The starts of their paths. */
+export const QUICK_PATHS = [
+  // Closed forms.
+  'test/conformance/algorithms.test.ts',
+  'test/conformance/costs.test.ts',
+  'test/conformance/known-times.test.ts',
+  // The same question in another way, and answers against their records.
+  'test/twins/',
+  'test/referee/',
+  // The files and results of earlier releases.
+  'test/released/',
+  // One test through each kind of process.
+  'test/cli/run.test.ts',
+  'test/server/stdio.test.ts',
+  'test/runtime/host/process/start-run.test.ts',
+  'test/runtime/host/threads/run-on-workers.test.ts',
+  'test/runtime/host/plugins/run-with-plugins.test.ts',
+  'test/runtime/host/gradients/',
+  // The rules of the repository.
+  'test/architecture.test.ts',
+  'test/docs.test.ts',
+  'test/windows.test.ts',
+  // Folders of short tests.
+  'test/browser/',
+  'test/client/',
+  'test/language/semantics/',
+  'test/runtime/api/',
+  'test/runtime/base/',
+  'test/runtime/charts/',
+  'test/runtime/engines/',
+  'test/runtime/workloads/',
+];
+
+/** @param {string} file with slashes, from the root of the checkout */
+export const isQuick = (file) => QUICK_PATHS.some((start) => file.startsWith(start));
