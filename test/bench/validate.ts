@@ -3,7 +3,8 @@
  * a pattern for their titles. Exits with 1 if a figure is further from its reference than its stored row, or than its limit. With `--write`,
  * it stores the rows and updates the tables of `docs/evidence/`. All sections take minutes; the tests only run the fast rows.
  */
-import { headlineBlock, overviewBlock } from '../validation/overview.ts';
+import { writeFileSync } from 'node:fs';
+import { ACCURACY_FIGURE, accuracyFigure, headlineBlock, overviewBlock } from '../validation/overview.ts';
 import { readRows, writeBlock, writeRows } from '../validation/page.ts';
 import { isWithinLimit, type Line, lineOf } from '../validation/section.ts';
 import { SECTIONS } from '../validation/sections.ts';
@@ -55,4 +56,5 @@ if (words.length === 0 || named.includes(trainingSteps)) {
 if (write) {
   writeBlock('overview', overviewBlock());
   writeBlock('headline', headlineBlock());
+  writeFileSync(ACCURACY_FIGURE, accuracyFigure());
 }

@@ -1,6 +1,10 @@
-/** The errors on held-out rows, by question: the first table of `docs/evidence/accuracy.md`, and its summary in the README. */
+/** The errors on held-out rows, by question: the first table of `docs/evidence/accuracy.md`, and its summary and figure in the README. */
+import type { ChartSeries } from '../../runtime/api/report.ts';
+import { extent } from '../../runtime/base/numbers/extent.ts';
 import { markdownTable } from '../../runtime/base/text/markdown-text.ts';
+import { chartSvg } from '../../runtime/charts/files/chart-svg.ts';
 import { readRows } from './page.ts';
+import type { Line } from './section.ts';
 import { countInsideRange } from './step-test-set.ts';
 import { cellsOf, errorsOf, HEAD } from './summary.ts';
 
@@ -43,17 +47,50 @@ export function overviewBlock(): string {
   return `${table}\n\nThe range that a plan prints contains the measured time in ${countInsideRange(steps)} of the ${steps.length} plans of the test set.`;
 }
 
+/** The predictions that the README summarizes and draws, by their names in its figure. */
+const headlineRows = (): Readonly<Record<string, readonly Line[]>> => ({
+  'NCCL, from 64 MiB': rowsIn('nccl-left-out', /^from/),
+  'NCCL, below 64 MiB': rowsIn('nccl-left-out', /^below/),
+  'step of a dense model': rowsIn('step-test-set', /dense$/),
+  'step of a mixture of experts': rowsIn('step-test-set', /experts$/),
+});
+
+export const ACCURACY_FIGURE = 'docs/images/accuracy.svg';
+
+const SECONDS: Readonly<Record<string, number>> = { us: 1e-6, s: 1 };
+
+const ratioOf = ({ errorPercent }: Line): number => 1 + Number(errorPercent) / 100;
+
+/** The times span seven powers of ten, so only their ratios show the errors. */
+export function accuracyFigure(): string {
+  const series = Object.entries(headlineRows()).map(
+    ([name, rows]): ChartSeries => ({
+      name,
+      points: rows.map((row) => ({ x: Number(row.theirs) * SECONDS[row.unit], y: ratioOf(row) })),
+    }),
+  );
+  const ends = extent(series.flatMap(({ points }) => points.map(({ x }) => Number(x))));
+  const exact: ChartSeries = { name: 'exact', role: 'reference', points: ends.map((x) => ({ x, y: 1 })) };
+  return chartSvg(
+    {
+      kind: 'scatter',
+      title: 'Predicted against measured times, on held-out measurements',
+      x: { label: 'measured time', unit: 's', scale: 'log' },
+      y: { label: 'predicted / measured time', unit: '', scale: 'log' },
+      series: [...series, exact],
+      width: 15,
+    },
+    { isAlone: true },
+  );
+}
+
 export function headlineBlock(): string {
-  const predictions = [
-    rowsIn('nccl-left-out', /^from/),
-    rowsIn('nccl-left-out', /^below/),
-    rowsIn('step-test-set', /dense$/),
-    rowsIn('step-test-set', /experts$/),
-  ];
+  const predictions = Object.values(headlineRows());
   const [large, small, dense, experts] = predictions.map((rows) => errorsOf(rows).mean.toFixed(0));
-  const worst = errorsOf(predictions.flat()).worst.toFixed(0);
+  const [lowest, highest] = extent(predictions.flat().map(ratioOf));
   return (
     `On held-out measurements, the [mean error](docs/evidence/accuracy.md) is ${large} % for large NCCL messages, ${small} % for small ones, ` +
-    `${dense} % for steps of dense models and ${experts} % for mixtures of experts; the worst is ${worst} %.`
+    `${dense} % for steps of dense models and ${experts} % for mixtures of experts. ` +
+    `The worst predictions are ${(1 / lowest).toFixed(0)} times too short and ${highest.toFixed(1)} times too long.`
   );
 }

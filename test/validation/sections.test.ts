@@ -1,8 +1,9 @@
 /** Every fast row of the comparisons equals its stored row, and the pages summarize the stored rows. */
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { sample } from '../size.ts';
-import { headlineBlock, overviewBlock } from './overview.ts';
+import { ACCURACY_FIGURE, accuracyFigure, headlineBlock, overviewBlock } from './overview.ts';
 import { readBlock, readRows } from './page.ts';
 import { type Check, isWithinLimit, lineOf } from './section.ts';
 import { SECTIONS } from './sections.ts';
@@ -25,6 +26,8 @@ describe('the errors of rows', () => {
   it('are summarized by question on the first page', () => assert.equal(readBlock('overview'), overviewBlock()));
 
   it('are quoted in the README', () => assert.equal(readBlock('headline'), headlineBlock()));
+
+  it('are drawn in the README', () => assert.equal(readFileSync(ACCURACY_FIGURE, 'utf8'), accuracyFigure()));
 
   it('have a mean, a bias, a 90th percentile, and a worst one', () => {
     const ours = [101, 98, 103, 96, 105, 94, 107, 92, 109, 50];
