@@ -114,7 +114,7 @@ function typeAndRangeOf(param: Param): string {
 const kindOf = (category: Category): string =>
   withArticle(category).replace(/(?<= ).*/, (noun) => linkToCategory(noun, category));
 
-const asCell = (text: string): string => text.replaceAll('|', '\\|').replace(/\s*\n\s*/g, ' ');
+export const asCell = (text: string): string => text.replaceAll('|', '\\|').replace(/\s*\n\s*/g, ' ');
 
 function ownVersionOf({ name, written, params, writtenDifferences = [] }: AnyDescriptor): string {
   if (!written) return '';

@@ -1,8 +1,11 @@
 /** Creates the pages of `docs/reference/`. `npm run docs` writes them; a test fails if the committed ones differ. */
 
+import { printCitation } from '../../language/docs/describe.ts';
 import { type Entry, entriesOf } from '../../language/docs/reference-entries.ts';
 import { headingOf, referencePathOf, SHARED_PAGES, sharedPageOf } from '../../language/docs/reference-paths.ts';
-import type { Catalog } from '../../runtime/api/descriptor.ts';
+import type { AnyDescriptor, Catalog } from '../../runtime/api/descriptor.ts';
+import { groupBy } from '../../runtime/base/group-by.ts';
+import { familyPage, isDescribed } from './family-page.ts';
 import { headingOfCategory, linkToCategory, titleOfCategory } from './index-sections.ts';
 import { kindPage } from './kind-page.ts';
 
@@ -17,15 +20,17 @@ export function referencePages(catalog: Catalog, answers: ReadonlyMap<string, st
   const pages = new Map<string, string>([['README.md', indexPage(entries)]]);
   for (const entry of entries.filter(hasOwnPage)) {
     const file = referencePathOf(entry);
-    const kind = catalog.kinds.find(({ category, name }) => category === entry.category && name === entry.name);
+    const kind = kindOf(entry, catalog);
+    if (kind && !isDescribed(kind)) continue;
     const text = kind ? kindPage(kind, answers.get(file)) : entry.markdown;
+    const page = kind?.family ? familyPage(kind.family.name, catalog, text) : `# ${entry.name}\n\n${text}`;
     const title = titleOfCategory(entry.category);
     const others = linkToCategory(`All ${title[0].toLowerCase()}${title.slice(1)}`, entry.category);
-    pages.set(file, `${NOTE}\n\n# ${entry.name}\n\n${text}\n\n${others}\n`);
+    pages.set(file, `${NOTE}\n\n${page}\n\n${others}\n`);
   }
   for (const { file, title, intro, categories } of SHARED_PAGES) {
     const shared = entries.filter((entry) => !hasOwnPage(entry) && categories.includes(entry.category));
-    const sections = shared.map((entry) => `## ${headingOf(entry)}\n\n${entry.markdown}\n`);
+    const sections = shared.map((entry) => `## ${headingOf(entry)}\n\n${sectionOf(entry, catalog)}\n`);
     pages.set(file, `${NOTE}\n\n# ${title}\n\n${intro}\n\n${sections.join('\n')}\n[Reference](README.md)\n`);
   }
   return pages;
@@ -33,18 +38,30 @@ export function referencePages(catalog: Catalog, answers: ReadonlyMap<string, st
 
 const hasOwnPage = (entry: Entry): boolean => sharedPageOf(entry) === undefined;
 
+const kindOf = ({ record }: Entry, { kinds }: Catalog): AnyDescriptor | undefined =>
+  kinds.find((kind) => kind === record);
+
+/** No file can name a kind of a shared page, so it needs no signature and no example. */
+function sectionOf(entry: Entry, catalog: Catalog): string {
+  const kind = kindOf(entry, catalog);
+  if (!kind) return entry.markdown;
+  return [kind.summary, kind.doc, ...kind.cites.map((citation) => `Source: ${printCitation(citation)}`)].join('\n\n');
+}
+
 function indexPage(entries: readonly Entry[]): string {
   const categories = [...new Set(entries.map(({ category }) => category))];
   const sections = categories.map((category) => {
-    const rows = entries.filter((entry) => entry.category === category).map(indexRow);
-    return `## ${headingOfCategory(category)}\n\n| name | summary |\n| --- | --- |\n${rows.join('')}`;
+    const byOwner = groupBy(
+      entries.filter((entry) => entry.category === category),
+      ({ of }) => of,
+    );
+    const lines = [...byOwner].map(([of, own]) => {
+      const links = own.map((entry) => `[${entry.name}](${referencePathOf(entry)})`).join(', ');
+      return of ? `- **${of}:** ${links}` : `${links}\n`;
+    });
+    return `## ${headingOfCategory(category)}\n\n${lines.join('\n').trimEnd()}\n`;
   });
   const intro =
-    'This index lists everything that is built in. `syncline describe NAME` prints an entry in a terminal, and the editor shows its summary on hover.';
+    'This index lists everything that is built in. In a terminal, `syncline list` prints the names with their summaries, and `syncline describe NAME` a whole entry; the editor shows it on hover.';
   return `${NOTE}\n\n# Reference\n\n${intro}\n\n${sections.join('\n')}`;
-}
-
-/** Escapes `|`, which would end the cell. */
-function indexRow(entry: Entry): string {
-  return `| [${headingOf(entry)}](${referencePathOf(entry)}) | ${entry.summary.replaceAll('|', '\\|')} |\n`;
 }

@@ -35,7 +35,7 @@ export interface Entry {
   /** The page without its title, as Markdown. */
   readonly markdown: string;
   /** The record of a kind or a metric, with the other names by which it is found. */
-  readonly record?: OtherNames & Aliased & Partial<Pick<AnyDescriptor, 'params'>>;
+  readonly record?: OtherNames & Aliased & Partial<Pick<AnyDescriptor, 'params' | 'family'>>;
 }
 
 export function entriesOf(catalog: Catalog): Entry[] {

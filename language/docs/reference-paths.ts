@@ -2,9 +2,9 @@
 import type { Entry, EntryCategory } from './reference-entries.ts';
 
 /** `of` is missing if it is not known to which kind a metric belongs. */
-type Named = Pick<Entry, 'category' | 'name'> & { readonly of?: string };
+type Named = Pick<Entry, 'category' | 'name' | 'record'> & { readonly of?: string };
 
-/** Categories with one page for all entries; the others have a page per kind. */
+/** Categories with one page for all entries; the others have a page per kind, or per family of kinds. */
 export const SHARED_PAGES: readonly {
   readonly file: string;
   readonly title: string;
@@ -32,6 +32,12 @@ export const SHARED_PAGES: readonly {
       'This page lists the `measure` lines, the keywords and the parameter types of the language. [The Syncline language](language.md) shows how they fit together.',
     categories: ['measure', 'keyword', 'type'],
   },
+  {
+    file: 'causes.md',
+    title: 'Causes of slow collectives',
+    intro: '[`syncline diagnose`](../guides/diagnose.md) tests each of these causes against a log of NCCL.',
+    categories: ['cause'],
+  },
 ];
 
 /** Metrics that are kinds have their own page; those of problems and optimizers share one. */
@@ -44,7 +50,7 @@ export const headingOf = ({ name, of }: Named): string => (of ? `${name} of ${of
 /** The file below docs/reference, with the anchor of the entry on a shared page. */
 export function referencePathOf(entry: Named): string {
   const shared = sharedPageOf(entry);
-  if (!shared) return `${entry.category}/${entry.name}.md`;
+  if (!shared) return `${entry.category}/${entry.record?.family?.name ?? entry.name}.md`;
   if ((entry.category === 'metric' || entry.category === 'variable') && entry.of === undefined) return shared.file;
   return `${shared.file}#${headingOf(entry).toLowerCase().replaceAll(' ', '-')}`;
 }

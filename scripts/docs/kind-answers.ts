@@ -1,6 +1,7 @@
 /** Runs the experiments with which the pages of kinds begin. */
 import { pathToFileURL } from 'node:url';
 import { experimentOfKind } from '../../cli/reference/experiments/experiment-of-kind.ts';
+import { isDescribed } from '../../cli/reference/family-page.ts';
 import { readImported, readImportedBytes } from '../../driver/read-imported.ts';
 import { createAnalyzer } from '../../language/analyze.ts';
 import { referencePathOf } from '../../language/docs/reference-paths.ts';
@@ -21,7 +22,7 @@ export async function answersOfKinds(kinds: readonly AnyDescriptor[]): Promise<R
   for (const kind of kinds) {
     const text = experimentOfKind(kind);
     if (text === undefined || text.includes('.py"')) continue;
-    const page = referencePathOf({ ...kind, of: '' });
+    const page = referencePathOf({ ...kind, of: '', record: kind });
     const { planned, issues } = await analyze(text, pathToFileURL('examples/page.syncline').href);
     const fault = issues.find(({ severity }) => severity === 'error' || severity === 'warning');
     if (!planned || fault) throw new Error(`the experiment of ${page}: ${fault?.message}`);
@@ -29,7 +30,7 @@ export async function answersOfKinds(kinds: readonly AnyDescriptor[]): Promise<R
     const report = createReport(experiment, [...runExperiment(experiment, builtinCatalog)]);
     const { answer } = headlineOf(report);
     if (report.failures.length > 0 || !answer) throw new Error(`the experiment of ${page} has no result: ${answer}`);
-    answers.set(page, answer);
+    if (isDescribed(kind)) answers.set(page, answer);
   }
   return answers;
 }

@@ -3,22 +3,26 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { experimentOfKind } from '../../cli/reference/experiments/experiment-of-kind.ts';
 import { withExports } from '../../cli/reference/exports-page.ts';
+import { isDescribed } from '../../cli/reference/family-page.ts';
 import { withFormats } from '../../cli/reference/formats-page.ts';
 import { withLines } from '../../cli/reference/lines-page.ts';
 import { referencePages } from '../../cli/reference/pages.ts';
 import { withWords } from '../../cli/reference/words-page.ts';
 import { guidePage } from '../../language/docs/guide.ts';
+import { referencePathOf } from '../../language/docs/reference-paths.ts';
+import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { answersOfKinds } from '../../scripts/docs/kind-answers.ts';
 import { slugOf } from '../../scripts/site/slug.mjs';
 import { itLong } from '../size.ts';
 
 const FOLDER = 'docs/reference';
+const pageOf = (kind: AnyDescriptor): string => referencePathOf({ ...kind, of: '', record: kind });
 const quotedAnswers = new Map(
-  builtinCatalog.kinds.flatMap(({ category, name }) => {
-    const file = path.join(FOLDER, category, `${name}.md`);
+  builtinCatalog.kinds.filter(isDescribed).flatMap((kind) => {
+    const file = path.join(FOLDER, pageOf(kind));
     const answer = existsSync(file) ? /^> (.*)$/m.exec(readFileSync(file, 'utf8'))?.[1] : undefined;
-    return answer ? [[`${category}/${name}.md`, answer] as const] : [];
+    return answer ? [[pageOf(kind), answer] as const] : [];
   }),
 );
 const pages = referencePages(builtinCatalog, quotedAnswers);
@@ -59,8 +63,11 @@ describe('docs/reference', () => {
     assert.deepEqual(files.filter(isOfKind).sort(), [...pages.keys()].filter(isOfKind).sort());
   });
 
-  it('has a page per kind', () => {
-    for (const { category, name } of builtinCatalog.kinds) assert.ok(pages.has(`${category}/${name}.md`));
+  it('has a heading or a row for each kind', () => {
+    for (const kind of builtinCatalog.kinds) {
+      const page = pages.get(pageOf(kind).split('#')[0]) ?? '';
+      assert.match(page, new RegExp(`^(##? ${kind.name}$|\\| \`${kind.name}\` )`, 'm'), kind.name);
+    }
   });
 
   it('begins the page of a kind with an experiment, unless no file can name the kind', () => {
