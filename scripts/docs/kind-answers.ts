@@ -5,17 +5,34 @@ import { isDescribed } from '../../cli/reference/family-page.ts';
 import { readImported, readImportedBytes } from '../../driver/read-imported.ts';
 import { createAnalyzer } from '../../language/analyze.ts';
 import { referencePathOf } from '../../language/docs/reference-paths.ts';
+import type { RankedCandidate } from '../../runtime/api/comparison.ts';
 import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
+import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { areNear } from '../../runtime/report/comparison/trends/sweep.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
 import { headlineOf } from '../../runtime/report/notes/headline.ts';
 
 const analyze = createAnalyzer(builtinCatalog, readImported, readImportedBytes);
 
+/** Values that differ by a smaller fraction show a reader no effect. */
+const MIN_DIFFERENCE = 0.05;
+
+/** Whether the best point clearly beats another one, by the first criterion under some condition. A single point passes. */
+function showsDifference({ comparison }: ExperimentReport): boolean {
+  const rankings = (comparison?.criteria[0].conditions ?? []).map(({ ranking }) => ranking);
+  const beats = ({ value: best }: RankedCandidate, { value, lead }: RankedCandidate): boolean =>
+    lead?.verdict === 'better' && (value === null || !areNear(Number(best), value, MIN_DIFFERENCE));
+  return (
+    rankings.every(({ length }) => length < 2) ||
+    rankings.some(([first, ...others]) => others.some((other) => beats(first, other)))
+  );
+}
+
 /**
  * The answers by the path of the page. An experiment that needs PyTorch has none.
- * @throws Error if the checker warns about an experiment, or a run fails.
+ * @throws Error if the checker warns about an experiment, a run fails, or its points do not differ.
  */
 export async function answersOfKinds(kinds: readonly AnyDescriptor[]): Promise<ReadonlyMap<string, string>> {
   const answers = new Map<string, string>();
@@ -30,6 +47,7 @@ export async function answersOfKinds(kinds: readonly AnyDescriptor[]): Promise<R
     const report = createReport(experiment, [...runExperiment(experiment, builtinCatalog)]);
     const { answer } = headlineOf(report);
     if (report.failures.length > 0 || !answer) throw new Error(`the experiment of ${page} has no result: ${answer}`);
+    if (!showsDifference(report)) throw new Error(`the points of the experiment of ${page} do not differ: ${answer}`);
     if (isDescribed(kind)) answers.set(page, answer);
   }
   return answers;

@@ -28,6 +28,7 @@ const MACHINES = [
 
 const TOPOLOGIES: Experiments = {
   ...each([...MACHINES, 'superpod'], 'allreduce 1 GiB on @ using nccl'),
+  hyperX: lines('alltoall 64 MiB on net using direct', beside('net', TORUS)),
   weakLink: lines('allreduce 64 MiB on net using ring', beside('net', 'ring(8, bandwidth: 16 GB/s)')),
   linkFault: lines('allreduce 1 GiB on net using ring', beside('net', 'ring(8, bandwidth: 400 Gbps)')),
   fromFile: 'allreduce 64 MiB on fromFile("./networks/topo.txt", bandwidth: 25 GB/s) using ring',
@@ -94,11 +95,7 @@ const LAYERS: Experiments = {
 const sampled = (problem: string, lr = 0.1): string =>
   `train ${problem} with svgd(lr: ${lr}, particles: 16) for 200 steps`;
 const ENERGY = 'ebm(adam(lr: 0.01), svgd(lr: 0.3, particles: 24), sweeps: 5, batch: 16)';
-const LEARNED_ENERGY = lines(
-  'train energyNetwork(gaussianMixture(modes: 2, radius: 2), hidden: 16, base: 2, grid: 24)',
-  '  with ebm(adam(lr: 0.02, schedule: cosine), svgd(lr: 0.3, particles: 24), sweeps: 5)',
-  '  for 300 steps',
-);
+const ENERGY_NETWORK = 'energyNetwork(gaussianMixture(modes: 2, radius: 2), hidden: 16, base: 2, grid: 24)';
 const GOSSIP = lines(
   `train consensus with method on ring(16, ${LINK})`,
   '  until relativeError <= 0.01 within 20_000 steps',
@@ -120,7 +117,7 @@ const PROBLEMS: Experiments = {
   posterior: sampled('@', 0.01),
   doubleWellCluster: sampled('@', 0.01),
   scaledEnergy: lines('train @', `  with ${ENERGY} for 100 steps`),
-  energyNetwork: LEARNED_ENERGY,
+  energyNetwork: lines(`train ${ENERGY_NETWORK}`, '  with adam(lr: 0.02, schedule: cosine) for 300 steps'),
   imageEnergy: lines(
     'train @',
     '  with ebm(adam(lr: 0.05), svgd(lr: 0.1, particles: 8), sweeps: 2, batch: 16) for 60 steps',
@@ -159,8 +156,10 @@ const OPTIMIZERS: Experiments = {
     'vary sigma = [0, 0.5]',
     'minimize sharpness',
   ),
-  normDependent:
-    'train teacherStudent(students: 6, teachers: 2, features: 3) with normDependent(lr: 0.4) for 500 steps',
+  normDependent: lines(
+    'train teacherStudent(students: 6, teachers: 2, features: 3, ratio: 100) with method for 500 steps',
+    'vary method = [normDependent(lr: 0.4), sgd(lr: 0.001)]',
+  ),
   manifoldNetwork: 'train deepNetwork(32, 16, data: digits) with @ for 3 steps',
   localSgd: lines(timed('method'), 'vary method = [localSgd(lr: 1), sgd(lr: 1)]'),
   diloco: timed('@'),
@@ -179,7 +178,11 @@ const OPTIMIZERS: Experiments = {
   gossipSgd: gossiping('gossipSgd(lr: 1)'),
   adPsgd: gossiping('adPsgd(lr: 1)'),
   svgd: sampled('posterior(quadratic([1, 4]))'),
-  ebm: LEARNED_ENERGY,
+  ebm: lines(
+    `train ${ENERGY_NETWORK}`,
+    '  with ebm(adam(lr: 0.02, schedule: cosine), svgd(lr: 0.3, particles: 24), sweeps: 5, reset: 0.01)',
+    '  for 300 steps',
+  ),
   bgmd: lines(
     `train ${DIGITS} with method`,
     '  across workers(10, corrupted: 20%, attack: signFlip(factor: 3)) for 100 steps',
@@ -241,13 +244,21 @@ export const OWN_EXPERIMENTS: Readonly<Record<string, Experiments>> = {
       'pretrain transformer(layers: 24, hidden: 2048) with parallel(batch: 256) on h100(2) for 2e10 tokens',
       'calibrate loss to fromCsv("./measurements/small-runs.csv")',
     ),
-    criticalBatch: plan('llama3_8b', 'parallel(zero: 3, batchLaw: @)', 'h100(16)'),
+    criticalBatch: lines(
+      'pretrain llama3_1b with parallel(zero: 1, batch: batch, batchLaw: @) on h100(2) for 1e10 tokens at batch 128',
+      'vary batch = [128, 1024]',
+    ),
   },
   schedule: {
     constantRate: 'train quadratic([1, 4]) with sgd(lr: 0.2, schedule: @) for 20 steps',
     piecewise: lines(
       'train quadratic([1, 4], noise: 0.5) with sgd(lr: 0.2, schedule: rate) for 2000 steps',
       beside('rate', 'constantRate'),
+      'repeat 10',
+    ),
+    inverseTime: lines(
+      'train quadratic([1, 4], noise: 0.5) with sgd(lr: 0.2, schedule: rate) for 1000 steps',
+      'vary rate = [inverseTime(offset: 20), constantRate]',
       'repeat 10',
     ),
     warmup: lines(
@@ -265,6 +276,11 @@ export const OWN_EXPERIMENTS: Readonly<Record<string, Experiments>> = {
   },
   attack: {
     noAttack: onWorkers('attack: @'),
+    adaptive: lines(
+      `train ${DIGITS} with bgmd(lr: 1, memory: memory)`,
+      '  across workers(8, corrupted: 25%, attack: @) for 100 steps',
+      'vary memory = [own, mean]',
+    ),
     ...each(
       ['additive', 'littleIsEnough', 'mimic'],
       lines(

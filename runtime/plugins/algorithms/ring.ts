@@ -42,8 +42,9 @@ The ring only sends in one direction. It uses a quarter of the links of a 2D tor
 
 **Channels** NCCL runs one ring per NIC. With \`channels: 8\`, there are eight rings, each with 1/8 of the message. The network determines where they run:
 
-- **Nodes with one NIC per GPU:** ring k uses the k-th NIC of each node. With c NICs of bandwidth B, large messages take \`2 (n - 1) S / (n c B)\`, provided that NVLink
-  is faster than all NICs together.
+- **Nodes with one NIC per GPU:** ring k uses the k-th NIC of each node. With c NICs of bandwidth B, large messages take \`2 (n - 1) S / (n c B)\`, provided that the switch
+  inside a node is faster than all NICs together. With direct cables inside a node and an odd number of GPUs, rings share cables: seven channels on
+  \`mi300x(2, gpus: 7)\` reach 224 of 350 GB/s.
 - **Grids:** the rings alternate in direction.
 - **A link between all pairs of ranks:** n - 1 rings share no link (n - 2 rings on 4 and 6 ranks), and reach the bound \`2 S / (n B)\`.
 - **Several planes:** the rings take the planes in turn.

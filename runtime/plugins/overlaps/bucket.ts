@@ -8,8 +8,8 @@ export const bucket = defineOverlap({
   doc: `Gradients are collected in a bucket in the order in which they are ready. When it reaches \`size\`, it is reduced after the previous
 bucket; the last bucket can be smaller. Gradients are not split, so a bucket can be larger than \`size\`. \`ddp\` uses PyTorch's bucket sizes, with a small first bucket.
 
-The result is between \`layer\` (\`size: 1 B\`) and \`none\` (one bucket for all gradients): large buckets save latency, small ones start
-earlier.
+Its limiting cases are \`layer\` (\`size: 1 B\`) and \`none\` (one bucket for all gradients). Large buckets save latency, and small ones start
+earlier, so a size between them can be faster than both.
 
 **Validated** against both limiting cases, and against buckets counted by hand.`,
   cites: [

@@ -7,8 +7,8 @@ export const ncf = defineWorkload({
   name: 'ncf',
   summary: 'Neural collaborative filtering: four embeddings and a small network, 42.1 MiB of gradients.',
   doc: `Users and items of MovieLens 20M, each with an embedding of 8 numbers for a dot product and one of 32 for four dense layers. Nearly all
-parameters are in the embeddings. They need almost no computation, because they are table lookups, but their gradients must still be
-sent.
+parameters are in the embeddings. On a real accelerator they are table lookups, which take almost no time. Here they take most of the compute time,
+so use this workload for its messages.
 
 - **Parameters** 11,042,704 in 8 layers.
 - **Compute time** An embedding is computed as a matrix multiplication with all its 138,000 rows, as in the MultiTree paper.
