@@ -1,7 +1,7 @@
 /** The grid that the body of a topology declares for its ranks, and errors in it. */
 
 import type { Finding } from '../api/issue.ts';
-import type { Grid } from '../api/network.ts';
+import type { Grid, Network } from '../api/network.ts';
 import { stridesOf } from '../networks/build/torus-steps.ts';
 import { productOf } from './layout.ts';
 import type { LaidOut } from './run-topology.ts';
@@ -19,6 +19,25 @@ function hasAllLinks({ nRanks, from, to }: LaidOut, dims: readonly number[], wra
     if (from[link] >= 0 && to[link] >= 0) joined.add(from[link] * nRanks + to[link]);
   }
   return !findUnlinkedNeighbors({ dims, wrap }, (a, b) => joined.has(a * nRanks + b) && joined.has(b * nRanks + a));
+}
+
+/**
+ * For a grid that was recognized with its sides in another order: the order in which its file numbers the ranks, such as
+ * 8 x 3 for `node t[8, 3]`. `undefined` if the numbers follow no order of the sides.
+ */
+export function sidesOfFile({ shape: { grid, asWritten, nRanks }, from, to }: Network): readonly number[] | undefined {
+  if (!grid || asWritten !== 'mixed') return undefined;
+  const joined = new Set(Array.from(from, (tail, link) => (to[link] < nRanks ? tail * nRanks + to[link] : -1)));
+  const areLinked = (a: number, b: number): boolean => joined.has(a * nRanks + b);
+  return ordersOf(grid.dims).find((dims) => !findUnlinkedNeighbors({ dims, wrap: grid.wrap }, areLinked));
+}
+
+/** All different orders of these sides. */
+function ordersOf(sides: readonly number[]): readonly (readonly number[])[] {
+  if (sides.length < 2) return [sides];
+  return [...new Set(sides)].flatMap((first) =>
+    ordersOf(sides.toSpliced(sides.indexOf(first), 1)).map((rest) => [first, ...rest]),
+  );
 }
 
 /** The first two neighbors of a grid that fail the test. */

@@ -4,7 +4,8 @@ import type { Catalog } from '../api/descriptor.ts';
 import type { KindValue } from '../api/expr.ts';
 import type { Finding } from '../api/issue.ts';
 import { isErrorFinding } from '../api/issue.ts';
-import { messagesOfRows, sentOf, unfitMessages } from '../collectives/schedule/message-list.ts';
+import type { MeasuredRow } from '../api/measurement.ts';
+import { messagesOfRows, sentOf, unfitMessages, unreadColumns } from '../collectives/schedule/message-list.ts';
 import { boundValues } from './bind-kinds.ts';
 import { descriptorIn, valuesOf } from './kind-of-value.ts';
 
@@ -14,14 +15,18 @@ export function listedMessages(
   nRanks: number,
   catalog: Catalog,
 ): readonly ListedMessage[] | Finding {
-  const messages = 'category' in given ? read(given, catalog) : given;
+  const messages = 'category' in given ? fromRows(given, catalog, messagesOfRows) : given;
   return 'code' in messages ? messages : (unfitMessages(messages, nRanks) ?? sentOf(messages));
 }
 
-function read(table: KindValue, catalog: Catalog): readonly ListedMessage[] | Finding {
+/** The warning for the columns of a table that `listedMessages` ignores. */
+export const unreadColumnsOf = (given: readonly ListedMessage[] | KindValue, catalog: Catalog): Finding | undefined =>
+  'category' in given ? fromRows(given, catalog, unreadColumns) : undefined;
+
+function fromRows<T>(table: KindValue, catalog: Catalog, use: (rows: readonly MeasuredRow[]) => T): T | Finding {
   const descriptor = descriptorIn('measurement', table, catalog);
   if (!descriptor) return { code: 'name/unknown', message: `expected a table of messages, found \`${table.label}\`` };
   const values = boundValues(valuesOf(descriptor, table), catalog);
   const wrong = descriptor.check?.(values).find(isErrorFinding);
-  return wrong ?? messagesOfRows(descriptor.read(values));
+  return wrong ?? use(descriptor.read(values));
 }

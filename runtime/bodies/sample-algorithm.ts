@@ -135,8 +135,8 @@ function sampleOnce(
     }
   };
   const frame: Frame = [];
-  for (const [name, value] of Object.entries({ ...algorithm.values, ...networkNames(algorithm) }))
-    frame[slotOf(slots, name)] = value;
+  const given = networkNames(algorithm.shape, algorithm.network);
+  for (const [name, value] of Object.entries({ ...algorithm.values, ...given })) frame[slotOf(slots, name)] = value;
   compileStatements(algorithm.statements, slots, runtime, compileOwn)(frame);
 
   const count = [...counts.values()].reduce((a, b) => a + b, 0);

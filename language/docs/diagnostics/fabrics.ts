@@ -58,4 +58,11 @@ export const FABRIC_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     why: 'Its link only changes between the steps of a training run. A single collective uses the network as it is at 0 s.',
     fix: 'Use `linkFault`, whose cable changes during a collective.',
   },
+  {
+    code: 'topology/ignored-routes',
+    severity: 'warning',
+    when: 'a topology has `routes inTurn` or `routes inOrder`, but all its links belong to one topology that it includes with `use`.',
+    why: 'Messages inside an included topology keep its routes. Only other routings, such as `ecmp`, replace them.',
+    fix: 'Move the `routes` line into the experiment.',
+  },
 ];

@@ -19,7 +19,7 @@ import type { Column, Experiment, Job } from '../../../runtime/api/plan.ts';
 import type { RoutingDescriptor } from '../../../runtime/api/routing.ts';
 import { collectiveField } from '../../../runtime/base/expr/collective-at.ts';
 import { namesRead } from '../../../runtime/base/expr/walk.ts';
-import { listedMessages } from '../../../runtime/bodies/listed-messages.ts';
+import { listedMessages, unreadColumnsOf } from '../../../runtime/bodies/listed-messages.ts';
 import {
   checkFlowCount,
   checkRankCount,
@@ -128,6 +128,7 @@ export function checkFabric(
         const given = valueAt(list.expr, pick, columns) as readonly ListedMessage[] | KindValue | undefined;
         const messages = given && listedMessages(given, nRanks, context.catalog);
         if (messages) report('code' in messages ? messages : tooManyFlows(messages.length, topology, routing), list);
+        if (messages && !('code' in messages)) report(unreadColumnsOf(given, context.catalog), list);
         report(algorithm && unfitForMessages(algorithm), using?.part);
         continue;
       }

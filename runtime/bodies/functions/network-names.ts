@@ -1,10 +1,11 @@
 /** Names and functions for the ranks of a network, its grid and its nodes. Checker, editor and runs use these tables. */
 
 import type { FunctionParam } from '../../api/function.ts';
-import type { Network } from '../../api/network.ts';
+import type { Network, NetworkShape } from '../../api/network.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
 import type { CallExpr } from '../../base/expr/walk.ts';
 import { arranged, inverse } from '../../networks/arrange/arrange.ts';
+import { sidesOfFile } from '../declared-grid.ts';
 import { EDGES, FLOW_FUNCTIONS } from './flow-functions.ts';
 import { GRAPH_FUNCTIONS, type NetworkFunction, OF } from './graph-functions.ts';
 
@@ -12,7 +13,8 @@ export interface NetworkName {
   readonly name: string;
   readonly doc: string;
   readonly type: 'number' | 'numbers' | 'boolean';
-  of(network: Pick<Network, 'shape'>): unknown;
+  /** `build` gives the network, unless that is too large. */
+  of(shape: NetworkShape, build: () => Network | undefined): unknown;
 }
 
 export const NETWORK_NAMES: readonly NetworkName[] = [
@@ -20,19 +22,22 @@ export const NETWORK_NAMES: readonly NetworkName[] = [
     name: 'n',
     type: 'number',
     doc: 'Number of ranks of the network; they are 0 .. n - 1.',
-    of: ({ shape }) => shape.nRanks,
+    of: (shape) => shape.nRanks,
   },
   {
     name: 'dims',
     type: 'numbers',
     doc: 'Side lengths of the grid of ranks, in row-major order (the last coordinate varies fastest); `[n]` if the network is not a grid.',
-    of: ({ shape }) => shape.grid?.dims ?? [shape.nRanks],
+    of: (shape, build) => {
+      const network = shape.grid && shape.asWritten === 'mixed' ? build() : undefined;
+      return (network && sidesOfFile(network)) ?? shape.grid?.dims ?? [shape.nRanks];
+    },
   },
   {
     name: 'wraps',
     type: 'boolean',
     doc: 'Whether opposite ends of the grid are connected, as on a torus.',
-    of: ({ shape }) => shape.grid?.wrap ?? false,
+    of: (shape) => shape.grid?.wrap ?? false,
   },
 ];
 
@@ -94,12 +99,12 @@ export const RANK_FUNCTIONS: readonly NetworkFunction[] = [
     gives: 'numbers',
     doc: 'The grid coordinates of a rank, in row-major order (the last coordinate varies fastest); `[rank]` if the network is not a grid.',
     on: ({ network }) => {
-      const { placeOf, shape } = placesOf(network);
-      const dims = shape.grid?.dims ?? [shape.nRanks];
+      const { shape } = network;
+      const { placeOf, dims } = gridOf(network);
       return (rank: number) => {
         checkRank(rank, shape.nRanks);
         const coordinates: number[] = [];
-        for (let d = dims.length - 1, rest = shape.grid ? placeOf(rank) : rank; d >= 0; d--) {
+        for (let d = dims.length - 1, rest = placeOf(rank); d >= 0; d--) {
           coordinates.unshift(rest % dims[d]);
           rest = Math.floor(rest / dims[d]);
         }
@@ -120,8 +125,7 @@ export const RANK_FUNCTIONS: readonly NetworkFunction[] = [
     gives: 'number',
     doc: 'The rank at the given grid coordinates; coordinates beyond a side wrap around.',
     on: ({ network }) => {
-      const { rankAt, shape } = placesOf(network);
-      const dims = shape.grid?.dims ?? [shape.nRanks];
+      const { rankAt, dims } = gridOf(network);
       return (coordinates: readonly number[]) => {
         if (coordinates.length !== dims.length) {
           throw new EvaluationError(
@@ -129,7 +133,7 @@ export const RANK_FUNCTIONS: readonly NetworkFunction[] = [
           );
         }
         const place = dims.reduce((rank, side, d) => rank * side + (((coordinates[d] % side) + side) % side), 0);
-        return shape.grid ? rankAt(place) : place;
+        return rankAt(place);
       };
     },
   },
@@ -158,8 +162,16 @@ function placesOf(network: Network) {
   };
 }
 
-export const networkNames = (network: Pick<Network, 'shape'>): Readonly<Record<string, unknown>> =>
-  Object.fromEntries(NETWORK_NAMES.map(({ name, of }) => [name, of(network)]));
+/** The sides of the grid, and its ranks by their place in row-major order. Other networks are one line of ranks. */
+function gridOf(network: Network) {
+  const { grid, nRanks } = network.shape;
+  const ofFile = grid ? sidesOfFile(network) : [nRanks];
+  const same = (rank: number): number => rank;
+  return ofFile ? { dims: ofFile, rankAt: same, placeOf: same } : { ...placesOf(network), dims: grid!.dims };
+}
+
+export const networkNames = (...network: Parameters<NetworkName['of']>): Readonly<Record<string, unknown>> =>
+  Object.fromEntries(NETWORK_NAMES.map(({ name, of }) => [name, of(...network)]));
 
 function checkRank(rank: number, nRanks: number): void {
   if (Number.isInteger(rank) && rank >= 0 && rank < nRanks) return;

@@ -16,9 +16,37 @@ const COLUMNS = [
 ] as const;
 const START = /^start([ _-]?(time|at))?$/i;
 
+const IDENTIFIER = /^(index|id|name|(message|msg|flow)[ _-]?(id|index|name)?|unnamed.*|column.*|)$/i;
+const COUNT = /count|repeat|repetition|calls|messages|^n$/i;
+
+const namesOf = (rows: readonly MeasuredRow[]): readonly string[] => [
+  ...new Set(rows.flatMap(({ values, words }) => Object.keys({ ...values, ...words }))),
+];
+
+/** The warning for further columns that tell the messages apart or repeat them, such as `timestamp` or `count`. */
+export function unreadColumns(rows: readonly MeasuredRow[]): Finding | undefined {
+  const names = namesOf(rows);
+  const read = COLUMNS.map(([, spellings]) => names.find((name) => spellings.test(name)));
+  const unread = names.filter((name) => {
+    // A column with a unit, such as `size_mb`, also appears as `size`.
+    const isRead = read.some((one) => name === one || name.startsWith(`${one}_`));
+    if (isRead || IDENTIFIER.test(name) || names.some((other) => other.startsWith(`${name}_`))) return false;
+    const cells = new Set(rows.map(({ values, words }) => values[name] ?? words?.[name]));
+    return cells.size > 1 || (COUNT.test(name) && !cells.has(1));
+  });
+  if (unread.length === 0) return undefined;
+  const listed = unread.map((name) => `\`${name}\``).join(', ');
+  return {
+    code: 'measurement/left-out',
+    severity: 'warning',
+    message: `the ${unread.length > 1 ? `columns ${listed} are` : `column ${listed} is`} not read: each row is sent once, and all start at the same time`,
+    hint: 'keep only the source, the destination and the total bytes of messages that start together',
+  };
+}
+
 /** The messages in the rows of a table, or what is wrong with it. */
 export function messagesOfRows(rows: readonly MeasuredRow[]): readonly ListedMessage[] | Finding {
-  const names = [...new Set(rows.flatMap(({ values, words }) => Object.keys({ ...values, ...words })))];
+  const names = namesOf(rows);
   const columns = COLUMNS.map(([, spellings]) => names.find((name) => spellings.test(name)) ?? '');
   if (rows.length > 0 && columns.includes('')) {
     const message = `a table of messages needs the column \`${COLUMNS[columns.indexOf('')][0]}\`, found ${names.map((name) => `\`${name}\``).join(', ')}`;

@@ -8,6 +8,8 @@ export const THROUGH_IDLE_RANKS =
   'the ranks of the collective are only connected through idle ranks, which forward messages here; a library cannot use GPUs that its job does not own';
 export const HOSTS_UNKNOWN =
   'each placed rank counts as a node, because the ranks are not listed host by host; NCCL may be faster';
+export const NODES_UNKNOWN =
+  'each placed rank counts as a node, because the ranks are not listed node by node; in that order, the algorithm can work within nodes first';
 export const NEEDS_EQUAL_NODES =
   'each rank counts as a node, because the algorithm fails on nodes with different numbers of ranks';
 export const SEPARATE_RAILS =
@@ -20,6 +22,7 @@ export const BORROWED_CABLES =
 export const PLACEMENT_NOTES: readonly string[] = [
   THROUGH_IDLE_RANKS,
   HOSTS_UNKNOWN,
+  NODES_UNKNOWN,
   NEEDS_EQUAL_NODES,
   SEPARATE_RAILS,
   PCIE_ASSUMED,

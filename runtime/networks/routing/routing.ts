@@ -92,8 +92,7 @@ function createPathSearch(network: Network): Router {
   if (grid !== undefined && !grid.routed) return (src, dst) => gridPath(network, grid, src, dst);
   if (spread === 'inTurn') return createTurnSearch(network);
   if (spread !== undefined) return createSpreadSearch(network, spread);
-  const trees = shortestTrees.get(network.to) ?? [];
-  shortestTrees.set(network.to, trees);
+  const trees = storedTrees(network);
   const treeOf = (root: number): Int32Array => {
     trees[root] ??= uneven ? fastestPathTree(network, root) : shortestPathTree(network, root);
     return trees[root];
@@ -114,10 +113,19 @@ function createPathSearch(network: Network): Router {
   };
 }
 
-/** Shortest paths by source, stored by the links of the network, so that algorithms that are compared on the same network share them. */
-const shortestTrees = new WeakMap<Int32Array, Int32Array[]>();
+/** Shortest paths by source, stored by the links and then by the speeds that select among them. */
+const shortestTrees = new WeakMap<Int32Array, WeakMap<Float64Array | Int32Array, Int32Array[]>>();
 
-/** Numbers of hops by destination, stored in the same way. */
+/** Algorithms that are compared on the same network share its trees. Speeds only matter on an uneven network. */
+function storedTrees({ shape, to, bandwidth, rated = bandwidth }: Network): Int32Array[] {
+  const bySpeeds = shortestTrees.get(to) ?? new WeakMap<Float64Array | Int32Array, Int32Array[]>();
+  const key = shape.uneven ? rated : to;
+  const trees = bySpeeds.get(key) ?? [];
+  shortestTrees.set(to, bySpeeds.set(key, trees));
+  return trees;
+}
+
+/** Numbers of hops by destination, stored by the links of the network. */
 const distances = new WeakMap<Int32Array, { readonly into: LinksInto; readonly hops: Int32Array[] }>();
 
 /** Returns a function with the number of hops from each vertex to `dst`. */

@@ -59,13 +59,28 @@ export function checkEnds(network: Inner, from: number, to: number): readonly Fi
 }
 
 /** The names of results and explanations, by the numbers that `from` and `to` take. `whole` is the built `network`. */
-export function namesOfEnds(network: Inner, { mergedVertices }: Network): (end: number) => string {
+function namesOfEnds(network: Inner, { mergedVertices }: Network): (end: number) => string {
   const nameOf = vertexNames(network);
   if (!mergedVertices) return nameOf;
   return (end) => {
     const nOthers = mergedVertices.filter((merged) => merged === end).length - 1;
     return `${nameOf(mergedVertices.indexOf(end))}${nOthers > 0 ? ` and ${nOthers} more` : ''}`;
   };
+}
+
+/** Number of parallel cables between two ends. A fault acts on all of them. */
+export function countCables(network: Inner, a: number, b: number): number {
+  const whole = builtOf(network);
+  const links = linksOfCable(whole, a, b);
+  const nForward = links.filter((link) => whole.from[link] < whole.to[link]).length;
+  return Math.max(nForward, links.length - nForward);
+}
+
+/** `the cable between rank 0 and leaf 1`, or `all 4 cables between ...`. */
+export function describeCables(network: Inner, a: number, b: number): string {
+  const count = countCables(network, a, b);
+  const ends = [a, b].map(namesOfEnds(network, builtOf(network))).join(' and ');
+  return `${count > 2 ? `all ${count} cables` : count > 1 ? 'both cables' : 'the cable'} between ${ends}`;
 }
 
 /** Of ranks and of switches each, so that the hosts of a leaf do not hide its uplinks. */

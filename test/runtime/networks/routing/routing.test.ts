@@ -44,6 +44,23 @@ describe('createRouter', () => {
     assert.deepEqual(vertices(grid('torus', [2, 2]), 3, 0), [3, 2, 0]);
   });
 
+  it('takes the fastest path for its own speeds, after a network with the same links and other speeds', () => {
+    const diamond = wired(4, 0, [
+      [0, 1],
+      [0, 2],
+      [1, 3],
+      [2, 3],
+    ]);
+    const slowAt = (vertex: number): Network => ({
+      ...diamond,
+      shape: { ...diamond.shape, uneven: true },
+      bandwidth: diamond.bandwidth.map((speed, link) => (diamond.to[link] === vertex ? speed / 10 : speed)),
+    });
+    assert.deepEqual(vertices(diamond, 0, 3), [0, 1, 3]);
+    assert.deepEqual(vertices(slowAt(1), 0, 3), [0, 2, 3]);
+    assert.deepEqual(vertices(slowAt(2), 0, 3), [0, 1, 3]);
+  });
+
   it('on other networks takes the fewest hops, and the first links if several paths are equal', () => {
     const diamond = wired(4, 0, [
       [0, 2],
