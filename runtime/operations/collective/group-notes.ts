@@ -10,6 +10,7 @@ import { notesOnLateFaults } from '../late-faults.ts';
 import type { GroupResult } from './concurrent-groups.ts';
 import { reroutesOverAssumedLink, type Setup } from './on-fabric.ts';
 import type { PlannedJob } from './plan-job.ts';
+import { notesOnHashedNodes } from './route-notes.ts';
 
 const COLLIDING_PATHS = warningNote(
   'groups/colliding-paths',
@@ -56,6 +57,7 @@ export function notesOfGroups({ jobs, faults, routing }: Setup, run: GroupRun): 
       time,
     ),
     ...(usesAssumedLink ? [PCIE_ASSUMED] : []),
+    ...(routing?.descriptor.isRandom ? notesOnHashedNodes(cables, routed) : []),
   ];
   return [...new Set(notes)];
 }

@@ -6,11 +6,12 @@ import type { Network } from '../../api/network.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { Metrics } from '../../api/run.ts';
 import { bisectionOf } from '../../collectives/bounds/bisection/bisection.ts';
-import { fabricOf, withAllCables } from '../../networks/routing/fabric-of.ts';
+import { fabricOf, innerTopology, withAllCables } from '../../networks/routing/fabric-of.ts';
 
 /** Builds the network only if one of the `requested` metrics has no closed form. */
 export function hardwareOf(topology: BoundKind<TopologyDescriptor>, requested: Experiment['metrics']): Metrics {
-  const { descriptor, values } = withAllCables(fabricOf(topology).cables);
+  const cables = withAllCables(fabricOf(topology).cables);
+  const { descriptor, values } = cables;
   const { nRanks, nSwitches, nLinks, oneWay, diameter } = descriptor.shape(values);
   let built: Network | undefined;
   const network = (): Network => {
@@ -20,6 +21,9 @@ export function hardwareOf(topology: BoundKind<TopologyDescriptor>, requested: E
   const isRead = (metric: (typeof HARDWARE_METRICS)[number]['name']): boolean =>
     requested.some(({ name }) => name === metric);
   const metrics: Record<string, number> = { switches: nSwitches, cables: oneWay ? cablesIn(network()) : nLinks / 2 };
+  // A wrapper that changes the cables of a placed network has its idle ranks among the switches.
+  if (isRead('switches') && innerTopology(cables))
+    metrics.switches = network().placement?.whole.shape.nSwitches ?? nSwitches;
   if (isRead('diameter')) metrics.diameter = diameter ?? diameterOf(network());
   for (const { name, fn, linkClass } of linkMetricsIn(requested)) {
     if (fn === 'cableCount') metrics[name] = cablesIn(network(), linkClass);

@@ -1,0 +1,65 @@
+/** The notes of an algorithm that orders the ranks itself, and thereby gives a broadcast another root or a `sendrecv` other pairs. */
+import type { Collective } from '../../api/collective.ts';
+import type { Note } from '../../api/note.ts';
+import type { Schedule, TransferSink } from '../../api/schedule.ts';
+import { warningNote } from '../../base/notes/note.ts';
+import { type Arranged, isArrangeable } from '../../networks/arrange/arrange.ts';
+import { cellsOf } from '../../networks/arrange/refine.ts';
+
+type Pair = readonly [src: number, dst: number];
+
+/** `schedule` has the numbers of `order.network`. */
+export function notesOnChosenRoles(
+  collective: Collective | undefined,
+  schedule: Schedule,
+  order: Arranged,
+): readonly Note[] {
+  if (!isArrangeable(order.network.shape)) return [];
+  if (collective === 'sendReceive') return notesOnPairs(schedule, order);
+  return collective === 'broadcast' || collective === 'reduce' ? notesOnRoot(collective, schedule, order) : [];
+}
+
+function notesOnPairs(schedule: Schedule, { vertices }: Arranged): readonly Note[] {
+  const { nRanks, nSteps } = schedule;
+  const other = (nSteps === 1 ? pairsOf(schedule, 0) : [])
+    .map((pair) => pair.map((rank) => vertices?.[rank] ?? rank))
+    .sort(([a], [b]) => a - b)
+    .find(([src, dst]) => dst !== (src + 1) % nRanks);
+  if (!other) return [];
+  const text = `the algorithm orders the ranks by their links, so rank ${other[0]} sends to rank ${other[1]}; with \`direct\`, each rank sends to the next number`;
+  return [warningNote('collective/other-pairs', text)];
+}
+
+/** A root that has the same place in the network as rank 0 needs no note. */
+function notesOnRoot(
+  collective: 'broadcast' | 'reduce',
+  schedule: Schedule,
+  { network, vertices }: Arranged,
+): readonly Note[] {
+  const root = rootOf(collective, schedule);
+  const first = vertices?.indexOf(0) ?? 0;
+  if (root === undefined || root === first) return [];
+  const { cellOf } = cellsOf(network);
+  if (cellOf[root] === cellOf[first]) return [];
+  const text = `the algorithm chooses rank ${vertices?.[root] ?? root} as the root, which is connected differently than rank 0; in a body, \`run ${collective}\` takes its first rank as the root`;
+  return [warningNote('collective/other-root', text)];
+}
+
+/** The first sender of a broadcast, or the last receiver of a reduce. */
+function rootOf(collective: 'broadcast' | 'reduce', schedule: Schedule): number | undefined {
+  const { nSteps } = schedule;
+  for (let nth = 0; nth < nSteps; nth++) {
+    const [pair] = pairsOf(schedule, collective === 'broadcast' ? nth : nSteps - 1 - nth);
+    if (pair) return collective === 'broadcast' ? pair[0] : pair[1];
+  }
+  return undefined;
+}
+
+function pairsOf({ emit }: Schedule, step: number): readonly Pair[] {
+  const pairs: Pair[] = [];
+  const add: TransferSink['copy'] = (_chunk, src, dst) => {
+    pairs.push([src, dst]);
+  };
+  emit(step, { reduce: add, copy: add });
+  return pairs;
+}
