@@ -12,6 +12,8 @@ export interface FoundNodes {
   readonly size: number;
   /** Sizes of other groupings that are nearly as clear. */
   readonly alternatives: readonly number[];
+  /** The size of clearly faster groups inside each node, such as the servers of a rack. */
+  readonly innerSize?: number;
 }
 
 interface Parts {
@@ -50,7 +52,8 @@ export function findNodes(network: Network, cells: Cells): FoundNodes | undefine
   const alternatives = rated
     .filter(({ parts, advantage }) => parts !== best.parts && advantage > 1 && advantage * CLEAR > best.advantage)
     .map(({ parts }) => parts.size);
-  return { nodeOf, size, alternatives };
+  const inner = rated.find(({ parts, advantage }) => best.inside.includes(parts) && advantage >= CLEAR);
+  return { nodeOf, size, alternatives, ...(inner && { innerSize: inner.parts.size }) };
 }
 
 type Keeps = (link: number) => boolean;

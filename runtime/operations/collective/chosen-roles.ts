@@ -41,7 +41,7 @@ function notesOnRoot(
   if (root === undefined || root === first) return [];
   const { cellOf } = cellsOf(network);
   if (cellOf[root] === cellOf[first]) return [];
-  const text = `the algorithm chooses rank ${vertices?.[root] ?? root} as the root, which is connected differently than rank 0; in a body, \`run ${collective}\` takes its first rank as the root`;
+  const text = `the algorithm chooses rank ${vertices?.[root] ?? root} as the root, which is connected differently than rank 0; compare it only with algorithms that have the same root`;
   return [warningNote('collective/other-root', text)];
 }
 

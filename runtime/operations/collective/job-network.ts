@@ -2,14 +2,15 @@
 
 import type { AlgorithmDescriptor, Catalog } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
-import { isErrorFinding } from '../../api/issue.ts';
-import type { Network, NetworkShape } from '../../api/network.ts';
+import type { Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { withNeededPaths } from '../../networks/jobs/fallback-paths.ts';
 import { type JobLinks, jobLinks } from '../../networks/jobs/job-links.ts';
 import { NEEDS_EQUAL_NODES } from '../../networks/jobs/job-notes.ts';
-import { type Prepared, prepareKind, prepareNetwork, prepareSchedule } from '../prepare.ts';
+import { type Prepared, prepareNetwork, prepareSchedule } from '../prepare.ts';
+import { readsNodes } from './node-notes.ts';
+
 /** The network of a topology, with the fallback paths that its ranks need. */
 export function prepareJobNetwork(catalog: Catalog, topology: KindValue): Prepared<Network> {
   const network = prepareNetwork(catalog, topology);
@@ -33,24 +34,6 @@ export function jobNetworkFor(catalog: Catalog, network: Network, spec: AllReduc
   };
 }
 
-/** A body reads the nodes if it calls `nodeOf`, and another algorithm if it would be refused without them. */
-function readsNodes(algorithm: KindValue, { groups: _, ...flat }: NetworkShape, catalog: Catalog): boolean {
-  if (algorithm.body) return dependsOnCall(algorithm, 'nodeOf');
-  const prepared = prepareKind(catalog, 'algorithm', algorithm);
-  return prepared.ok && prepared.value.descriptor.requires(flat, prepared.value.values).some(isErrorFinding);
-}
-
-/** Whether a part of a plan contains a call of this function. */
-function dependsOnCall(part: object, name: string): boolean {
-  const queue = new Set<unknown>([part]);
-  for (const one of queue) {
-    if (typeof one !== 'object' || one === null) continue;
-    if ('fn' in one && one.fn === name) return true;
-    for (const value of Object.values(one)) queue.add(value);
-  }
-  return false;
-}
-
 function withoutPartialNodes({ shape: { partialNodes: _, ...shape }, ...links }: Network): Network {
   return { ...links, shape };
 }
@@ -59,12 +42,12 @@ export function jobNetwork(
   network: Network,
   algorithm: AlgorithmDescriptor | undefined,
   { groups, messages, collective }: Pick<AllReduceSpec, 'groups' | 'messages' | 'collective'>,
-  readsNodes = false,
+  usesNodes = false,
 ): JobLinks {
   return jobLinks(network, {
     sortsRanks: algorithm?.candidates !== undefined && !groups && !messages && collective !== 'sendReceive',
     isLibrary: algorithm?.hasLibraryCosts,
     analyzesLinks: algorithm?.byLinks && !algorithm.candidates,
-    readsNodes,
+    readsNodes: usesNodes,
   });
 }

@@ -36,6 +36,15 @@ describe('the body of a topology', () => {
       }
     `));
 
+  it('reports a rule for routes that the only part does not follow', () =>
+    expectIssues(`
+      topology turning {
+        use torus(3, 3, bandwidth: 1 GB/s) as whole
+        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning topology/ignored-routes
+        routes inTurn
+      }
+    `));
+
   it('reports parts with different numbers of interfaces, unless the body sets one', () =>
     expectIssues(`
       topology apart {
