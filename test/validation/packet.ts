@@ -52,6 +52,7 @@ const isQuickInFlits = ({ algorithm, nodes, size }: AuthorsRow): boolean =>
 
 export const packet: Section = {
   id: 'packet',
+  isBrief: true,
   title: "The packet engine, flit by flit, and the MultiTree authors' simulator",
   checks: checksOf(inFlits, isQuickInFlits),
 };
@@ -88,6 +89,7 @@ const isQuickInPackets = ({ algorithm, topology, size }: AuthorsRow): boolean =>
 
 export const packetWhole: Section = {
   id: 'packet-whole',
+  isBrief: true,
   title: "The packet engine, in whole packets, and the MultiTree authors' simulator",
   checks: checksOf(inPackets, isQuickInPackets, FURTHER_OFF_IN_PACKETS),
 };

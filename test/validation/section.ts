@@ -12,6 +12,8 @@ export interface Section<Result = readonly Figure[]> {
    * `no, fitted to the other systems`. Comparisons with formulas and other programs have none.
    */
   readonly seen?: string | ((group: string) => string);
+  /** Its page has one sentence on the differences, instead of a table by group. */
+  readonly isBrief?: boolean;
   /** Tests fail if the mean error of a group is larger. The pages do not show these limits. */
   readonly means?: Readonly<Record<string, number>>;
 }

@@ -25,7 +25,10 @@ export function errorsOf(lines: readonly Line[]): Errors {
 export const linesOfGroup = (lines: readonly Line[], group: string): Line[] =>
   lines.filter((line) => line.group === group);
 
-export function summaryBlock({ id, seen }: Pick<Section, 'id' | 'seen'>, lines: readonly Line[]): string {
+export function summaryBlock(
+  { id, seen, isBrief }: Pick<Section, 'id' | 'seen' | 'isBrief'>,
+  lines: readonly Line[],
+): string {
   const groups = [...new Set(lines.map(({ group }) => group))].map((group) => ({
     group,
     own: linesOfGroup(lines, group),
@@ -45,6 +48,11 @@ export function summaryBlock({ id, seen }: Pick<Section, 'id' | 'seen'>, lines: 
   }
   const differing = groups.filter(({ own }) => errorsOf(own).worst > 0);
   if (differing.length === 0) return `All ${lines.length} ${rows} have a difference that rounds to 0.00 %.`;
+  if (isBrief) {
+    const { mean, worst } = errorsOf(lines);
+    const { group } = differing.find(({ own }) => errorsOf(own).worst === worst) ?? differing[0];
+    return `The ${lines.length} ${rows} differ by ${mean.toFixed(2)} % on average, and by at most ${worst.toFixed(2)} %, for ${group}.`;
+  }
   const equal = lines.filter((line) => !differing.some(({ group }) => group === line.group));
   const others = equal.length > 0 ? [{ group: 'all others', own: equal }] : [];
   return markdownTable(

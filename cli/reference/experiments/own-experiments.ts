@@ -158,7 +158,7 @@ const OPTIMIZERS: Experiments = {
   ),
   normDependent: lines(
     'train teacherStudent(students: 6, teachers: 2, features: 3, ratio: 100) with method for 500 steps',
-    'vary method = [normDependent(lr: 0.4), sgd(lr: 0.001)]',
+    'vary method = [normDependent(lr: 0.4), sgd(lr: 0.4)]',
   ),
   manifoldNetwork: 'train deepNetwork(32, 16, data: digits) with @ for 3 steps',
   localSgd: lines(timed('method'), 'vary method = [localSgd(lr: 1), sgd(lr: 1)]'),

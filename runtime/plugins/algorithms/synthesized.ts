@@ -30,11 +30,14 @@ them as slow as the slowest, and with slow links that prefer chunks which no ran
 **Slow links** stay idle if using them would finish later: the search is repeated without the slow links that the network can do without, and with
 these links for early chunks only. On up to ${MAX_SIMULATED} ranks, a simulation selects among these schedules. A very slow cable therefore costs about as much as a missing one.
 
-**Cost** \`2 T (L + S / (n B))\` for large messages with T rounds, latency L and bandwidth B of a link. T is at least \`n (n - 1) / links\`
-and \`(n - 1) / links of the rank with the fewest links\`: the matching reaches these bounds on square meshes of side 3 to 8, on tori of
-4 x 4, 6 x 6, 8 x 8 and 4 x 4 x 4 (MultiTree: one round more on the first three), and one round above on 3 x 3 and 5 x 5.
-On a switch it takes n - 1 rounds. As in every all-reduce of two phases, a corner of a mesh receives all chunks but one through two
-links, twice; \`treePacking\` has no phases.
+**Cost** \`2 T (L + S / (n B))\` for large messages, where L and B are the latency and bandwidth of a link, and T is the number of rounds in each of the two phases.
+
+Each rank must receive n - 1 chunks, and a link carries one chunk per round. So T is at least \`n (n - 1)\` divided by the number of links, and at least \`n - 1\`
+divided by the links of the rank that has the fewest. The search reaches the larger of these bounds on square meshes of side 3 to 8, and on the tori 4 x 4, 6 x 6,
+8 x 8 and 4 x 4 x 4. MultiTree needs one round more on the first three of these tori. On the tori 3 x 3 and 5 x 5, the search is one round above the bound. On a
+switch it takes n - 1 rounds.
+
+On a mesh, the corners are the bottleneck, because each receives nearly the whole message through two links in both phases. \`treePacking\` has no phases, and avoids this.
 
 **Rounds** Where all links are alike and a link is busy until its chunk has arrived, the schedule is a sequence of rounds, kept
 in lock-step so that no rank runs ahead and takes a link from another: a round costs one latency, and the barrier between rounds is free. \`size\` is the message size that the schedule is optimized for: for small messages, ranks proceed without rounds.

@@ -27,8 +27,10 @@ interpolation. Comments have the times of each size.
 
 The lines are for the collective of the experiment.
 
-**Model** Only \`nccl\` simulates protocols, and its lines have the algorithm and protocol that ran. Otherwise rings and trees get \`ll\` up to \`llUpTo\` bytes and \`simple\` above, NVLS always \`simple\`. NCCL
-chooses the number of channels (0 in the table), and each line applies to any number of nodes and ranks (-1).`,
+**Protocols** Each line of the file names an algorithm and a protocol. If the fastest algorithm was \`nccl\`, the line has the two that it chose. Other algorithms
+simulate no protocol, so a rule supplies one: rings and trees get \`ll\` up to \`llUpTo\` bytes and \`simple\` above, and NVLS always gets \`simple\`.
+
+**Channels and ranks** Each line has 0 channels, which lets NCCL choose their number. It has -1 nodes and ranks, so it applies to jobs of any size.`,
   cites: [
     {
       authors: 'NVIDIA',
