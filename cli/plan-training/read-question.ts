@@ -14,7 +14,7 @@ import {
   type ImportedTraining,
   importTraining,
 } from '../../runtime/workloads/import/import-training.ts';
-import { machineText, measuredText } from '../../runtime/workloads/import/imported-text.ts';
+import { divisionText, machineText, measuredText } from '../../runtime/workloads/import/imported-text.ts';
 import { modelNamed, namedModels } from '../../runtime/workloads/import/model-named.ts';
 import { cachedConfig, fileNamed, readTrainingFile } from './read-trainings.ts';
 
@@ -159,7 +159,8 @@ async function readMeasured(
       notes: [],
     };
   }
-  const log = file === undefined ? planned : importTraining([await readTrainingFile(file, environment)], catalog);
+  const read = file === undefined ? planned : importTraining([await readTrainingFile(file, environment)], catalog);
+  const log = read.measured ?? read;
   const { model = planned.model, division, nRanks = 1, gpuName, gpusPerNode, stepTime, notes } = log;
   if (stepTime === undefined && file === undefined) return undefined;
   if (stepTime === undefined)
@@ -173,7 +174,7 @@ async function readMeasured(
     machineText(/^[^(]*/.exec(on)![0], nRanks, catalog, gpusPerNode) ??
     on;
   return {
-    line: measuredText(model, callText(divisionKindOf(catalog).name, division ?? {}), machine, stepTime),
+    line: measuredText(model, divisionText(division ?? {}, gpuName, catalog), machine, stepTime),
     notes,
   };
 }

@@ -160,9 +160,11 @@ export interface TrainingSettings {
   readonly programArgs?: Arguments;
   /** Number of replicas of the sharded state, each sharded across a subset of the data-parallel ranks. */
   readonly copies?: number;
-  /** Gradient accumulation steps, if the file does not give the global batch size. */
+  /** Gradient accumulation steps, which determine the global batch size or the micro-batch size if that is missing. */
   readonly accumulation?: number;
   readonly nRanks?: number;
+  /** The data-parallel size, which determines the number of ranks if no file gives it. */
+  readonly dataParallel?: number;
   readonly gpusPerNode?: number;
   /** The name of the GPU, as the file writes it. */
   readonly gpuName?: string;
@@ -172,6 +174,8 @@ export interface TrainingSettings {
   readonly steps?: number;
   /** A measured step time in s. */
   readonly stepTime?: number;
+  /** The settings by their names in the framework, for `read` of a later file that replaces only some of them. */
+  readonly written?: { readonly in: 'configuration' | 'flags'; readonly values: ReadonlyMap<string, string> };
   /** Settings that affect the result but are not modelled, and values that had to be assumed, in full sentences. */
   readonly notes: readonly string[];
 }
@@ -194,8 +198,11 @@ export interface ProgramDescriptor<P extends Params = Params> extends Descriptor
   /** Whether the framework supports a parallel layout. Flags are only written for supported layouts. */
   has?(division: FullDivision, model: LanguageModel, optimizer?: string): boolean;
   flags?(plan: ProgramPlan): ProgramFlags;
-  /** Reads a command line, a configuration or a log of the framework; `undefined` if the text is none of them. */
-  read?(text: string): TrainingSettings | undefined;
+  /**
+   * Reads a command line, a configuration or a log of the framework; `undefined` if the text is none of them.
+   * `earlier` has the `written` values of a previous file, which apply unless the text replaces them.
+   */
+  read?(text: string, earlier?: ReadonlyMap<string, string>): TrainingSettings | undefined;
 }
 
 export function defineProgram<const P extends Params = NoParams>(

@@ -14,6 +14,7 @@ import { modelNamed, namedModels, sizesKey } from './model-named.ts';
 export interface ReadFile {
   readonly settings: TrainingSettings;
   readonly reader: AnyDescriptor;
+  readonly text: string;
 }
 
 export interface ImportedTraining {
@@ -32,6 +33,8 @@ export interface ImportedTraining {
   readonly tokens?: number;
   /** s */
   readonly stepTime?: number;
+  /** The training whose step took `stepTime`. It differs from this one if options or other files replace a log. */
+  readonly measured?: ImportedTraining;
   readonly notes: readonly string[];
   /** The note which says that `nRanks` is assumed. */
   readonly ranksNote?: string;
@@ -61,7 +64,7 @@ export function readTraining(text: string, { kinds }: Catalog): ReadFile | undef
   for (const category of ['workload', 'program'] as const) {
     for (const reader of kinds) {
       const settings = reader.category === category ? reader.read?.(text) : undefined;
-      if (settings) return { settings, reader };
+      if (settings) return { settings, reader, text };
     }
   }
   return undefined;
@@ -77,12 +80,50 @@ export function unreadMessage(name: string, text: string, file?: ReadFile): stri
 export const divisionKindOf = ({ kinds }: Catalog): AnyDescriptor =>
   kinds.find((kind) => kind.category === 'division' && kind.alternatives)!;
 
-/** Later files replace what earlier ones say. */
+/** Later files replace what earlier ones say, but flags replace a configuration file in any order. */
 export function importTraining(
   files: readonly ReadFile[],
   catalog: Catalog,
   options: ImportOptions = {},
 ): ImportedTraining {
+  const training = combine(readTogether(files), catalog, options);
+  const log = files.findLast(({ settings }) => settings.stepTime !== undefined);
+  if (!log) return training;
+  // For the measured step, options and other files only supply what the log leaves open.
+  const { sizes, modelName = '', context = options.context, nRanks = options.nRanks } = log.settings;
+  const hasModel = sizes ? 'vocabulary' in sizes : modelNamed(modelName, catalog) !== undefined;
+  const models = files.filter(({ reader }) => reader.category === 'workload' && !hasModel);
+  // A log with sizes lists all arguments of its framework.
+  const others = files.filter(
+    (file) => file !== log && file.reader.category === 'program' && !(sizes && file.reader === log.reader),
+  );
+  const measured = combine(readTogether([...others, log, ...models]), catalog, {
+    modelName: hasModel ? undefined : options.modelName,
+    context,
+    nRanks,
+  });
+  return { ...training, measured };
+}
+
+/** Settings depend on each other, so each file is read again with the values that it does not replace. */
+function readTogether(files: readonly ReadFile[]): readonly ReadFile[] {
+  const isConfiguration = ({ settings }: ReadFile): boolean => settings.written?.in === 'configuration';
+  const ordered = files.some(({ settings }) => settings.written?.in === 'flags')
+    ? [...files.filter(isConfiguration), ...files.filter((file) => !isConfiguration(file))]
+    : files;
+  const read: ReadFile[] = [];
+  for (const file of ordered) {
+    const { reader, text } = file;
+    const base = read.findLast((other) => other.reader === reader && other.settings.written);
+    const settings = base && reader.category === 'program' && reader.read?.(text, base.settings.written?.values);
+    // The notes on a configuration may no longer be true, and the new settings repeat all that are.
+    if (settings && isConfiguration(base)) read.splice(read.indexOf(base), 1);
+    read.push(settings ? { ...file, settings } : file);
+  }
+  return read;
+}
+
+function combine(files: readonly ReadFile[], catalog: Catalog, options: ImportOptions): ImportedTraining {
   const last = <K extends keyof TrainingSettings>(name: K): TrainingSettings[K] | undefined =>
     files.findLast(({ settings }) => settings[name] !== undefined)?.settings[name];
   const notes = [...new Set(files.flatMap(({ settings }) => settings.notes))];
@@ -112,7 +153,7 @@ export function importTraining(
   const count = (name: string): number => Number(given[name] ?? 1);
   const ofCopy = count('tensor') * count('pipeline') * count('context');
   const least = Math.max(ofCopy, count('pipeline') * count('expert') * count('expertTensor'));
-  const known = options.nRanks ?? last('nRanks');
+  const known = options.nRanks ?? last('nRanks') ?? (ofCopy * (last('dataParallel') ?? 0) || undefined);
   // Published scripts have one node where their users are to write their own number.
   const isUsable = known !== undefined && (known >= least || known === options.nRanks);
   const nRanks = isUsable ? known : least * Math.ceil(ranksFor(model.nWeights) / least);
@@ -120,8 +161,10 @@ export function importTraining(
     ? undefined
     : `The number of GPUs is ${known ? `${known}, too few for the parallel layout` : 'not known'}: the plan assumes ${nRanks}.`;
   if (ranksNote) notes.push(ranksNote);
-  const batch =
-    given.batch ?? Math.max(1, Math.floor(nRanks / ofCopy)) * count('microBatch') * (last('accumulation') ?? 1);
+  const [data, accumulation] = [Math.max(1, Math.floor(nRanks / ofCopy)), last('accumulation')];
+  const batch = given.batch ?? data * count('microBatch') * (accumulation ?? 1);
+  const hasBoth = files.some(({ settings }) => settings.accumulation && settings.division?.batch);
+  const microBatch = hasBoth ? Math.max(1, Math.floor(Number(batch) / data / (accumulation ?? 1))) : 1;
   const isDivided = Object.keys(given).some((name) => name !== 'batch');
   if (!isDivided) notes.push('The parallel layout is not known: add the script, or the first lines of the log.');
   const isDefault = 'isDefault' in program && program.isDefault;
@@ -130,6 +173,7 @@ export function importTraining(
     copies > 1 ? { shard: Math.max(1, Math.floor(nRanks / count('tensor') / count('pipeline') / copies)) } : undefined;
   const programText = callText(program.name, last('programArgs') ?? {});
   const all = {
+    microBatch,
     ...given,
     ...shard,
     batch,

@@ -41,7 +41,8 @@ export function readDeepspeed(text: string): TrainingSettings | undefined {
   );
   const microBatch = number('train_micro_batch_size_per_gpu');
   const [batch, accumulation] = [number('train_batch_size'), number('gradient_accumulation_steps')];
-  if (microBatch === undefined) notes.push('The file leaves the micro-batch size to the trainer: the plan assumes 1.');
+  if (microBatch === undefined && !(batch && accumulation))
+    notes.push('The file leaves the micro-batch size to the trainer: the plan assumes 1.');
   if (batch === undefined && accumulation === undefined)
     notes.push('The file leaves the global batch size to the trainer: the plan assumes no gradient accumulation.');
   notes.push(
@@ -74,12 +75,12 @@ export function readDeepspeed(text: string): TrainingSettings | undefined {
             : 'optimizer'
           : undefined,
   });
-  const nRanks = batch && microBatch && accumulation ? batch / microBatch / accumulation : undefined;
+  const dataParallel = batch && microBatch && accumulation ? batch / microBatch / accumulation : undefined;
   return {
     division,
     defaults: { recompute: 'all' },
-    accumulation: batch === undefined ? (accumulation ?? 1) : undefined,
-    nRanks,
+    accumulation: batch === undefined ? (accumulation ?? 1) : accumulation,
+    dataParallel,
     notes,
   };
 }

@@ -6,11 +6,13 @@ import { gpusOfLauncher } from '../shared/launcher.ts';
 import {
   createSettings,
   definedOf,
+  lastRunOf,
   listOf,
   optimizerOf,
   plainLog,
   type Settings,
   typicalOf,
+  withNotes,
 } from '../shared/settings.ts';
 import { sizesOf } from './model-flags.ts';
 import { noteUnmodelled, refusalOf } from './unmodelled.ts';
@@ -18,14 +20,17 @@ import { noteUnmodelled, refusalOf } from './unmodelled.ts';
 const OWN = /--((tensor|pipeline)[-_]model[-_]parallel[-_]size|micro[-_]batch[-_]size|num[-_]layers)\b/;
 
 const ITERATION = /elapsed time per iteration \((ms|s)\):\s*([\d.]+)(?:.*?global batch size:\s*(\d+))?/g;
+const ARGUMENTS = /--- arguments ---/g;
+/** DeepSpeed prints its own settings in the same form, and its `world_size` is the data-parallel size. */
+const OF_DEEPSPEED = /\[config\.py:\d+:print\].*/g;
 
 export function readMegatron(source: string): TrainingSettings | undefined {
-  const text = plainLog(source);
+  const { text, notes } = lastRunOf(plainLog(source).replace(OF_DEEPSPEED, ''), ARGUMENTS, ITERATION);
   const dumped = [...text.matchAll(/(?:^|[ :\]])([a-z][a-z0-9_]*) \.{3,} (.*\S)/gm)].map(
     ([, name, value]) => [name, value] as const,
   );
   const iterations = [...text.matchAll(ITERATION)];
-  if (dumped.length > 0) return settingsOf(new Map(dumped), iterations);
+  if (dumped.length > 0) return withNotes(settingsOf(new Map(dumped), iterations), notes);
   return iterations.length > 0
     ? settingsOf(flagsInText(text), iterations)
     : readScript(text, OWN, (flags, written) => settingsOf(flags, [], written));

@@ -1,7 +1,7 @@
 /** Reads the flags of the training command in a shell script, and names what the script leaves open. */
 import type { TrainingSettings } from '../../../api/program.ts';
 import { slurmVariables, slurmWords } from './launcher.ts';
-import { listOf } from './settings.ts';
+import { listOf, withNotes } from './settings.ts';
 import { isUnknown, shownText, withoutUnknown } from './shell/expand.ts';
 import { type Trace, traceScript } from './shell/trace-script.ts';
 
@@ -81,8 +81,6 @@ export function readScript(
     return read(flagsOf([...slurm, ...words]).flags, [...flagsOf(args).flags.keys()]);
   };
   const keyOf = (words?: readonly string[]): string => JSON.stringify((words && readWords(words)) ?? null);
-  const withNotes = (settings: TrainingSettings | undefined, notes: readonly string[]) =>
-    settings && { ...settings, notes: [...notes, ...settings.notes] };
 
   const first = traceScript(script, environment);
   const others = [...first.assumed.keys()].slice(0, MOST_CONDITIONS).map((condition) => {

@@ -49,7 +49,7 @@ export function gpusOfLauncher(
   notes: string[],
 ): Pick<TrainingSettings, 'nRanks' | 'gpusPerNode' | 'gpuName'> {
   const gpuName = ['gres', 'gpus_per_node', 'gpus', 'constraint']
-    .map((name) => /\b[a-z]+\d{2,}\w*/i.exec(flags.get(name) ?? '')?.[0])
+    .map((name) => /\b[a-z]+\d{2,}[\w-]*/i.exec(flags.get(name) ?? '')?.[0])
     .find(Boolean);
   const hasOwnLauncher = flags.has('nproc_per_node') || flags.has('num_gpus');
   const tasks = hasOwnLauncher ? [] : ['ntasks_per_node'];

@@ -1,6 +1,6 @@
 /** Named settings of a training program as text, whether they come from flags, a configuration or a log. */
 import type { PlainValue } from '../../../api/descriptor.ts';
-import type { Arguments } from '../../../api/program.ts';
+import type { Arguments, TrainingSettings } from '../../../api/program.ts';
 import { isUnknown, shownText } from './shell/expand.ts';
 
 export interface Settings {
@@ -83,6 +83,29 @@ export const definedOf = (args: Readonly<Record<string, PlainValue | undefined>>
 /** Without the colours of a terminal and carriage returns. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colours begin with the escape character.
 export const plainLog = (text: string): string => text.replace(/\u001b\[[\d;]*m/g, '').replace(/\r\n?/g, '\n');
+
+/**
+ * A restarted job appends to its log, perhaps with other settings. Returns the lines of the last run that has steps.
+ * The global patterns `start` and `step` match a line before the steps of a run, and a step.
+ */
+export function lastRunOf(log: string, start: RegExp, step: RegExp): { text: string; notes: readonly string[] } {
+  const [starts, steps] = [start, step].map((pattern) => Array.from(log.matchAll(pattern), ({ index }) => index));
+  const lastStep = steps.at(-1) ?? log.length;
+  const begin = starts.findLast((at) => at < lastStep) ?? 0;
+  const previousStep = steps.findLast((at) => at < begin);
+  const from = previousStep === undefined ? 0 : log.indexOf('\n', previousStep) + 1;
+  const text = log.slice(
+    from,
+    starts.find((at) => at > lastStep),
+  );
+  return { text, notes: text === log ? [] : ['The log contains several runs: only the last one with steps is read.'] };
+}
+
+/** `notes` come before the notes of the settings. */
+export const withNotes = (
+  settings: TrainingSettings | undefined,
+  notes: readonly string[],
+): TrainingSettings | undefined => settings && { ...settings, notes: [...notes, ...settings.notes] };
 
 /** The lower median of the steps of a log, without the first one, in which kernels are compiled. */
 export function typicalOf(times: readonly number[], notes: string[]): number | undefined {

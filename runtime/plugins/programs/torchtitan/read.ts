@@ -6,12 +6,14 @@ import { gpusOfLauncher } from '../shared/launcher.ts';
 import {
   createSettings,
   definedOf,
+  lastRunOf,
   listOf,
   optimizerOf,
   plainLog,
   type Settings,
   typicalOf,
   unmodelledOf,
+  withNotes,
 } from '../shared/settings.ts';
 
 type Format = 'toml' | 'flags' | 'log';
@@ -41,6 +43,17 @@ const FORMER: Readonly<Record<string, string>> = {
   'float8.enable_fsdp_float8_all_gather': 'quantize.linear.float8.enable_fsdp_float8_all_gather',
 };
 
+/** The values of settings that a TOML file omits. Flags and logs do not show whether a file has set them. */
+const DEFAULTS = Object.entries({
+  'training.seq_len': '2048',
+  'activation_checkpoint.mode': 'selective',
+  'activation_checkpoint.selective_ac_option': '2',
+  'compile.enable': 'false',
+});
+
+const STEP = /step: +\d+ .*\b[tw]ps: +([\d,]+)/g;
+const MESH = /device mesh with/g;
+
 const DTYPES = ['bfloat16', 'float32'];
 
 const OWN = /--(model\.flavor|(training|experimental|parallelism)\.[\w-]+|job\.config[-_]file)/;
@@ -56,27 +69,22 @@ const SET_BY: Readonly<Record<string, RegExp>> = {
   recompute: /activation_checkpoint\.mode/,
 };
 
-export function readTorchtitan(source: string): TrainingSettings | undefined {
-  const text = plainLog(source).replace(/^\uFEFF/, '');
-  const rates = [...text.matchAll(/step: +\d+ .*\b[tw]ps: +([\d,]+)/g)].map(([, rate]) =>
-    Number(rate.replaceAll(',', '')),
-  );
-  if (rates.length > 0 || /device mesh with/.test(text))
-    return settingsOf(
-      new Map([...settingsOfLog(text), ...flagsInText(text)]),
-      'log',
-      rates,
-      /capacity: (.+?) with [\d.]+ ?GiB/.exec(text)?.[1],
-    );
+export function readTorchtitan(source: string, earlier: Flags = new Map()): TrainingSettings | undefined {
+  const { text, notes } = lastRunOf(plainLog(source).replace(/^\uFEFF/, ''), MESH, STEP);
+  const rates = [...text.matchAll(STEP)].map(([, rate]) => Number(rate.replaceAll(',', '')));
+  if (rates.length > 0 || text.search(MESH) >= 0) {
+    const given = new Map([...earlier, ...settingsOfLog(text), ...meshOfLog(text, earlier), ...flagsInText(text)]);
+    return withNotes(settingsOf(given, 'log', rates, /capacity: (.+?) with [\d.]+ ?GiB/.exec(text)?.[1]), notes);
+  }
   if (/^\s*(\[ *(model|training|parallelism) *\]|(model|training|parallelism)(\.\w+)? += )/m.test(text)) {
     try {
-      return settingsOf(new Map(entriesOf(parse(text))), 'toml');
+      return settingsOf(new Map([...earlier, ...entriesOf(parse(text))]), 'toml');
     } catch (error) {
       if (!(error instanceof TomlError)) throw error;
       if (!OWN.test(text)) return { refusal: `line ${error.line} is not valid TOML`, notes: [] };
     }
   }
-  return readScript(text, OWN, (flags) => settingsOf(flags, 'flags'));
+  return readScript(text, OWN, (flags) => settingsOf(new Map([...earlier, ...flags]), 'flags'));
 }
 
 /** `rates`: tokens per second of one rank, for each step in a log. */
@@ -97,7 +105,8 @@ function settingsOf(
     /^(model\.flavor|training\.(seq_len|local_batch_size)|parallelism\.\w+_degree|job\.config_file)$/.test(name),
   );
   if (!isOwn && rates.length === 0) return undefined;
-  const settings = createSettings(new Map(named));
+  const values = new Map([...(format === 'toml' ? DEFAULTS : []), ...named]);
+  const settings = createSettings(values);
   const { number, notes } = settings;
   const degree = (name: string): number => number(`parallelism.${name}_degree`) ?? 1;
   const sharded = number('parallelism.data_parallel_shard_degree') ?? -1;
@@ -110,7 +119,7 @@ function settingsOf(
     notes.push(
       "Flags override a TOML file. Settings that none of the imported files gives have torchtitan's defaults.",
     );
-  const context = number('training.seq_len') ?? (format === 'toml' ? 2048 : undefined);
+  const context = number('training.seq_len');
   const [local, rate] = [number('training.local_batch_size'), typicalOf(rates, notes)];
   const tokens = Number(division.batch) * (context ?? 0);
   if (rate && !(tokens && nRanks))
@@ -131,6 +140,7 @@ function settingsOf(
     gpuName: gpuName ?? launched.gpuName,
     // The log has the tokens per second of one rank.
     stepTime: rate && tokens && nRanks ? tokens / nRanks / rate : undefined,
+    written: format === 'log' ? undefined : { in: format === 'toml' ? 'configuration' : 'flags', values },
     notes,
   };
 }
@@ -143,8 +153,8 @@ function divisionOf(settings: Settings, format: Format): Arguments {
   const givenMode = choice('activation_checkpoint.mode', ['none', 'selective', 'full', 'memory_budget']);
   const mode = givenMode ?? (format === 'toml' ? 'selective' : 'none');
   const chosen = text('activation_checkpoint.selective_ac_option')?.toLowerCase();
-  const option = chosen ?? (format === 'toml' ? '2' : 'op');
-  if (mode === 'selective' && !chosen && format !== 'toml')
+  const option = chosen ?? 'op';
+  if (mode === 'selective' && !chosen)
     notes.push('The kind of selective checkpointing is not known: the plan assumes `recompute: operators`.');
   if (format === 'flags' && !givenMode)
     notes.push('Unless a TOML file sets activation checkpointing, the plan assumes none.');
@@ -157,7 +167,7 @@ function divisionOf(settings: Settings, format: Format): Arguments {
     );
   if (mode === 'memory_budget')
     notes.push('A memory budget for activations is not modelled: the plan assumes `recompute: operators`.');
-  if (!isOn('compile.enable') && format !== 'flags')
+  if (!isOn('compile.enable') && (format !== 'flags' || text('compile.enable')))
     notes.push('Without `compile.enable`, measured steps took about a sixth longer than this plan predicts.');
   else if (text('compile.components')?.includes('model') === false)
     notes.push('Without `model` in `compile.components`, steps take about a sixth longer than this plan predicts.');
@@ -243,12 +253,24 @@ function* settingsOfLog(text: string): Generator<readonly [string, string]> {
     const value = pattern.exec(text)?.[1];
     if (value) yield [name, value];
   }
+}
+
+/** The degrees of parallelism in a log, under the names of the settings. */
+function meshOfLog(text: string, earlier: Flags): readonly (readonly [string, string])[] {
   const [, names, sizes] = /device mesh with \[(.*?)\], \[(.*?)\]/.exec(text) ?? [];
   const listed = (names?.match(/\w+/g) ?? []).map((name, i) => [name, sizes.split(',')[i].trim()]);
   const written = [...(/device mesh with parallelism: (.*)/.exec(text)?.[1] ?? '').matchAll(/(\w+)=(\d+)/g)].map(
     (found) => found.slice(1),
   );
-  if (names !== undefined) yield ['parallelism.data_parallel_shard_degree', '1'];
-  for (const [name, size] of [...listed, ...written])
-    if (MESHES[name]) yield [`parallelism.${MESHES[name]}_degree`, size];
+  // A list omits dimensions of size 1.
+  const omitted = names === undefined ? [] : ['pp', 'dp_replicate', 'dp_shard', 'cp', 'tp'].map((name) => [name, '1']);
+  const mesh = new Map([...omitted, ...listed, ...written].map(([name, size]) => [name, Number(size)]));
+  const sizeOf = (name: string): number => mesh.get(name) ?? 1;
+  // Up to version 0.2.0, experts split the sharding dimension in two, and also span the context and tensor dimensions.
+  if (mesh.has('dp_shard_mod_ep')) {
+    const expertTensor = Number(earlier.get('parallelism.expert_tensor_parallel_degree')) || 1;
+    mesh.set('dp_shard', sizeOf('dp_shard_mod_ep') * sizeOf('dp_shard_in_ep'));
+    mesh.set('ep', (sizeOf('dp_shard_in_ep') * sizeOf('cp') * sizeOf('tp')) / expertTensor);
+  }
+  return [...mesh].flatMap(([name, size]) => (MESHES[name] ? [[`parallelism.${MESHES[name]}_degree`, `${size}`]] : []));
 }

@@ -3,18 +3,26 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { importTraining, readTraining, unreadMessage } from '../../../../runtime/workloads/import/import-training.ts';
+import {
+  type ImportOptions,
+  importTraining,
+  readTraining,
+  unreadMessage,
+} from '../../../../runtime/workloads/import/import-training.ts';
 import { importedText } from '../../../../runtime/workloads/import/imported-text.ts';
 import { itLong } from '../../../size.ts';
 
 /** The experiment with each comment on one line, or the message that refuses the files. */
-function imported(...texts: readonly string[]): string {
+const imported = (...texts: readonly string[]): string => importedWith({}, ...texts);
+
+function importedWith(options: ImportOptions, ...texts: readonly string[]): string {
   const files = texts.map((text) => readTraining(text, builtinCatalog));
   const unread = files.findIndex((file) => !file || file.settings.refusal);
   if (unread >= 0) return unreadMessage('file', texts[unread], files[unread]);
   const training = importTraining(
     files.filter((file) => file !== undefined),
     builtinCatalog,
+    options,
   );
   return importedText(training, builtinCatalog, ['file']).replaceAll('\n// ', ' ');
 }
@@ -171,6 +179,29 @@ describe('import of torchtitan settings', () => {
       'recompute: all',
     ]));
 
+  const FILE =
+    '[model]\nname = "qwen3"\nflavor = "4B"\n[training]\nlocal_batch_size = 8\n[parallelism]\ntensor_parallel_degree = 2';
+  const FLAGS: Readonly<Record<string, Expected>> = {
+    '--parallelism.tensor_parallel_degree 4 --compile.enable': ['tensor: 4, batch: 16,', /compile/],
+    // Two replicas have eight sequences each, in micro-batches of one.
+    '--parallelism.pipeline_parallel_degree 2': ['tensor: 2, pipeline: 2, batch: 16,', /microBatch/],
+    '--parallelism.data_parallel_shard_degree 4': ['batch: 32,', 'h100(nodes: 1) for'],
+    '--model.flavor 8B': ['model = qwen3_8b(context: 2048)', /assumes none/],
+  };
+  for (const [flags, expected] of Object.entries(FLAGS))
+    it(`reads \`${flags}\` together with the TOML file, in either order`, () => {
+      const script = `NGPU=8 ./run_train.sh ${flags}`;
+      check(imported(FILE, script), expected);
+      assert.equal(imported(script, FILE), imported(FILE, script));
+    });
+
+  it('reads a mesh that experts split', () => {
+    const mesh = "3-D device mesh with ['dp_shard_mod_ep', 'dp_shard_in_ep', 'tp'], [2, 4, 2]";
+    const log = fixture('torchtitan-0.2.2.log').replace(/device mesh with.*/, mesh);
+    // A step has 8 * 8192 tokens, and each of 16 ranks processes 6,154 per second.
+    check(imported(log), ['tensor: 2, expert: 8,', 'h100(nodes: 2) to 0.66558 s']);
+  });
+
   it('names settings that it does not model', () =>
     check(imported(`${TOML}expert_parallel_comm_backend = "deepep"\n[compile]\nenable = true\ncomponents = ["loss"]`), [
       '`parallelism.expert_parallel_comm_backend`',
@@ -183,4 +214,63 @@ describe('import of torchtitan settings', () => {
     ]));
 
   it('names the line of invalid TOML', () => check(imported(`${TOML}seq_len = = 2\n`), ['line 13 is not valid TOML']));
+});
+
+describe('import of a measured step', () => {
+  const TITAN = fixture('torchtitan-0.2.2.log');
+  const ARGUMENTS = { num_layers: 16, hidden_size: 2048, num_attention_heads: 16, vocab_size: 32000, seq_length: 2048 };
+  const megatronLog = (nRanks: number, nSteps: number, milliseconds: number): string =>
+    [
+      '------------------------ arguments ------------------------',
+      ...Object.entries({ ...ARGUMENTS, bf16: 'True', tensor_model_parallel_size: 2, world_size: nRanks }).map(
+        ([name, value]) => `  ${name} ........ ${value}`,
+      ),
+      `[2026-03-01 10:00:00,000] [INFO] [config.py:1000:print]   world_size ........ ${nRanks / 2}`,
+      ` iteration 1/ 9 | elapsed time per iteration (ms): ${milliseconds} | global batch size: 64 |\n`.repeat(nSteps),
+    ].join('\n');
+  const calibration = (text: string): string => /calibrate .*/.exec(text)?.[0] ?? '';
+
+  it('takes the ranks from Megatron-LM, and not from DeepSpeed', () =>
+    check(imported(megatronLog(16, 3, 4000)), ['h100(nodes: 2) to 4 s', /several runs/]));
+
+  it('keeps the ranks and the sequence length of the log if options replace them', () => {
+    const text = importedWith({ nRanks: 64, context: 4096 }, TITAN);
+    check(text, ['llama3_8b(context: 4096)', 'h100(nodes: 8) for']);
+    assert.equal(calibration(text), calibration(imported(TITAN)).replace('model', 'llama3_8b'));
+  });
+
+  it('keeps the layout of the log if a script replaces it', () => {
+    const log = megatronLog(16, 3, 4000);
+    const text = imported(log, 'torchrun --nproc_per_node 8 a.py --tensor-model-parallel-size 4 --fp8-format hybrid');
+    check(text, ['pretrain model with parallel(tensor: 4']);
+    assert.equal(calibration(text), calibration(imported(log)));
+  });
+
+  it('reads the last run with steps of a restarted job', () => {
+    const log = megatronLog(16, 9, 4000) + megatronLog(32, 3, 2000) + megatronLog(64, 0, 0);
+    check(imported(log), ['h100(nodes: 4) to 2 s', 'several runs']);
+    const restarted = TITAN + TITAN.replace('dp_shard=8', 'dp_shard=16').replace('batch size 8', 'batch size 16');
+    check(imported(restarted), ['h100(nodes: 2) to 1.3312 s', 'several runs']);
+  });
+
+  const GPUS: Readonly<Record<string, Expected>> = {
+    'A100-SXM4-40GB': ['accelerator: a100(memory: 40 GiB)) on a100(nodes: 1) to', WARNS],
+    'A100-SXM4-80GB': [/accelerator/, WARNS],
+    'H100 PCIe': ['`NVIDIA H100 PCIe` is not modelled'],
+    'GH200 480GB': ['`NVIDIA GH200 480GB` is not modelled', /accelerator/],
+  };
+  for (const [name, expected] of Object.entries(GPUS))
+    it(`tells the variant of ${name}`, () => check(imported(TITAN.replace('H100 80GB HBM3', name)), expected));
+});
+
+describe('import of DeepSpeed batches', () => {
+  const BATCH = { train_batch_size: 256, gradient_accumulation_steps: 8 };
+
+  it('derives the micro-batch size', () =>
+    check(importedWith({ nRanks: 8 }, JSON.stringify(BATCH)), ['microBatch: 4', /leaves the micro-batch/]));
+
+  it('derives the data-parallel size, and not the ranks', () => {
+    const script = 'deepspeed --hostfile hosts a.py --tensor-model-parallel-size 2 --pipeline-model-parallel-size 2';
+    check(imported(script, JSON.stringify({ ...BATCH, train_micro_batch_size_per_gpu: 4 })), ['h100(nodes: 4) for']);
+  });
 });
