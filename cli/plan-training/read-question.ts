@@ -173,9 +173,11 @@ async function readMeasured(
     machineText(gpuName, nRanks, catalog, gpusPerNode) ??
     machineText(/^[^(]*/.exec(on)![0], nRanks, catalog, gpusPerNode) ??
     on;
+  const isChanged = machine !== on && /\b(?!nodes\b)\w+\s*:/.test(on) && on.split('(')[0] === machine.split('(')[0];
+  const assumed = `The measured step is assumed to be from \`${machine}\`; for another machine, write \`--measured 'LAYOUT on MACHINE to TIME'\`.`;
   return {
     line: measuredText(model, divisionText(division ?? {}, gpuName, catalog), machine, stepTime),
-    notes,
+    notes: isChanged ? [...notes, assumed] : notes,
   };
 }
 

@@ -236,9 +236,8 @@ describe('syncline import', () => {
       const { gpuMemory, dollars, days } = plans[0].metrics;
       assert.deepEqual([gpuMemory, Math.round(dollars / days)], [40 * 2 ** 30, 2 * 24]);
       assert.match(note, /calibrated with the measured step/);
-      assert.match(
-        JSON.parse((await call([...plan, '--measured', 'train.log'])).stdout).note,
-        /calibrated with the measured step/,
-      );
+      const { stdout, stderr } = await call([...plan, '--measured', 'train.log']);
+      assert.match(JSON.parse(stdout).note, /calibrated with the measured step/);
+      assert.match(stderr, /The measured step is assumed to be from `a100\(nodes: \d+\)`/);
     }));
 });

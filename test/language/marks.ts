@@ -30,6 +30,8 @@ const NEIGHBOURS: Readonly<Record<string, string>> = {
   'memory:/star.anynet': '# four nodes\nrouter 0 node 0 node 1 node 2 5 node 3\n',
   'memory:/gap.anynet': 'router 0 node 0 node 2\n',
   'memory:/measured.csv': 'size,time,label\n1048576,0.001,ours\n',
+  'memory:/rates.csv': 'size (MiB),bandwidth (GB/s),gpus\n16,200,8\n1024,460,8\n',
+  'memory:/bus-rates.csv': 'size (MiB),busbw (GB/s),gpus\n16,200,8\n1024,460,8\n',
   'memory:/uneven.csv': 'size,time\n1,2\n3\n',
   'memory:/words.csv': 'name\nring\n',
   'memory:/mine.csv': 'size,class\n1,a\n2,b\n3,a\n4,b\n',

@@ -49,6 +49,13 @@ describe('logs of nccl-tests in experiments', () => {
                                  ^^^^^^^^^^^^^ warning file/cut-row line 4 of the file: the row is incomplete and was skipped
     `));
 
+  it('cause a warning if their only bandwidth is of an unknown kind', () =>
+    expectIssues(`
+      topology a = fromNcclTests("rates.csv")
+                                 ^^^^^^^^^^^ warning file/bandwidth as bus bandwidths, they would give 1.75 times the time
+      topology b = fromNcclTests("bus-rates.csv")
+    `));
+
   it('add their measurements to plans, but no environment variables or host names', async () => {
     const { planned } = await analyze(`
       experiment e {
@@ -66,6 +73,8 @@ describe('logs of nccl-tests in experiments', () => {
       workload a = fromNcclInspector("resnet50-inspector.jsonl", forward: 5 ms)
       workload b = fromNcclInspector("begun-training.jsonl")
                                      ^^^^^^^^^^^^^^^^^^^^^^ workload/file expected all-reduces that repeat in every step, found no repeating pattern; use a log of ten steps or more
+      workload d = fromNcclInspector("sharded-training.jsonl")
+                                     ^^^^^^^^^^^^^^^^^^^^^^^^ warning workload/omitted omits 100 % of the logged bytes: \`allGather\` among 8 ranks, \`reduceScatter\` among 8 ranks
       workload c = fromNcclInspector("nccl-right.txt")
                                      ^^^^^^^^^^^^^^^^ workload/file line 1 of the file: expected NCCL Inspector operations, found none
     `));

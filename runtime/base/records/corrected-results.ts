@@ -114,4 +114,13 @@ export const CORRECTIONS: readonly Correction[] = [
         kinds.some(({ kind, body }) => !body && kind === 'direct')),
     advice: 'with `nodesPerUnit`, messages between rails loaded the NICs unevenly, and took too long; run it again.',
   },
+  {
+    releases: ['0.4.0', '0.13.0'],
+    affects: (_, kinds) =>
+      kinds.some(
+        ({ kind, args: { file } }) =>
+          kind === 'fromProfile' && file?.op === 'literal' && String(file.value).includes('"nSteps":0,'),
+      ),
+    advice: 'the traces mark no steps, so all their steps counted as one; run it again.',
+  },
 ];

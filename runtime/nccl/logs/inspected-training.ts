@@ -4,13 +4,16 @@
 
 import { median } from 'simple-statistics';
 import { FileError } from '../../base/files/file-error.ts';
+import { PROGRAMS } from '../../collectives/schedule/collectives.ts';
 import { type InspectedCall, readInspectorLog } from './read-inspector-log.ts';
-import { repeatingPart } from './repeating-part.ts';
+import { MIN_REPETITIONS, repeatingPart } from './repeating-part.ts';
 
 export interface InspectedTraining {
   readonly points: readonly InspectedSize[];
   /** Message sizes of a step in B, in the order in which they are sent; empty if the log has no repeating sequence. */
   readonly step: readonly number[];
+  /** The share of the repeated bytes that is not in `step`, and its collectives. Absent if it is negligible. */
+  readonly omitted?: { readonly share: number; readonly collectives: readonly string[] };
 }
 
 export interface InspectedSize {
@@ -22,6 +25,7 @@ export interface InspectedSize {
 }
 
 const BEGINS = '{"inspected":';
+const NEGLIGIBLE = 0.02;
 
 /** @throws FileError */
 export function readInspectedTraining(text: string): InspectedTraining {
@@ -32,7 +36,9 @@ export function readInspectedTraining(text: string): InspectedTraining {
     const found = [...new Set(calls.map(({ collective }) => `\`${collective}\``))].join(' and ');
     throw new FileError(1, `expected all-reduces, found only ${found}`, 'use the log of a data-parallel training run');
   }
-  return { points: pointsOf(reducing), step: stepOf(reducing) };
+  const step = stepOf(reducing);
+  const omitted = omittedOf(calls, step);
+  return { points: pointsOf(reducing), step, ...(omitted.share > NEGLIGIBLE && { omitted }) };
 }
 
 /** Reduces a log to these values for plans, without any data about the machines. */
@@ -64,6 +70,30 @@ function stepOf(calls: readonly InspectedCall[]): readonly number[] {
   const bytes = (stream: readonly InspectedCall[]): number => stream.reduce((sum, { size }) => sum + size, 0);
   const [most] = streams.toSorted((a, b) => bytes(b) - bytes(a));
   return repeatingPart(most.toSorted((a, b) => a.number - b.number).map(({ size }) => size));
+}
+
+/** Broadcasts do not count, because DDP sends all weights with them at its start. */
+function omittedOf(
+  calls: readonly InspectedCall[],
+  step: readonly number[],
+): NonNullable<InspectedTraining['omitted']> {
+  const repeated = groupsOf(calls, ({ collective, size }) => `${collective} ${size}`)
+    .filter(
+      (same) => same[0].collective !== 'broadcast' && new Set(same.map(({ number }) => number)).size >= MIN_REPETITIONS,
+    )
+    .flat();
+  const sizes = new Set(step);
+  const others = repeated.filter(({ collective, size }) => collective !== 'allReduce' || !sizes.has(size));
+  // For an all-gather or a reduce-scatter, the log has the bytes of one shard.
+  const bytes = (some: readonly InspectedCall[]): number =>
+    some.reduce(
+      (sum, { collective, size, nRanks }) => sum + size * (PROGRAMS[collective].countsShares ? nRanks : 1),
+      0,
+    );
+  return {
+    share: bytes(others) / (bytes(repeated) || 1),
+    collectives: [...new Set(others.map(({ collective, nRanks }) => `\`${collective}\` among ${nRanks} ranks`))],
+  };
 }
 
 function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): readonly (readonly T[])[] {

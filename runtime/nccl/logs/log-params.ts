@@ -33,7 +33,23 @@ function choicesOf(): Readonly<Record<MeasuredCollective, string>> {
   return Object.fromEntries(texts) as Record<MeasuredCollective, string>;
 }
 
-export function cutRowFindings({ cutRows }: NcclRun): readonly Finding[] {
+/** All warnings on the table of a run, also those that are not about cut rows. Plugins know it by this name. */
+export const cutRowFindings = (run: NcclRun): readonly Finding[] => [...skippedRows(run), ...unnamedRates(run)];
+
+function unnamedRates({ hasUnnamedRates, busFactor }: NcclRun): readonly Finding[] {
+  if (!hasUnnamedRates) return [];
+  return [
+    {
+      code: 'file/bandwidth',
+      severity: 'warning',
+      message: `the table has no times, and its bandwidths are read as algorithm bandwidths; as bus bandwidths, they would give ${Number(busFactor.toPrecision(3))} times the time`,
+      hint: 'name the column `algbw` or `busbw`',
+      param: 'file',
+    },
+  ];
+}
+
+function skippedRows({ cutRows }: NcclRun): readonly Finding[] {
   if (cutRows.length === 0) return [];
   const [line] = cutRows;
   const others = cutRows.length === 1 ? '' : `, and ${cutRows.length - 1} more`;

@@ -11,7 +11,7 @@ import { programIn, ranksIn, TITLE } from './log-context.ts';
 import { type Cell, cellsIn, type Head, headIn, withStatistics, withUnits } from './log-lines.ts';
 import { deviceIn } from './read-text.ts';
 import { type RawRow, rowsOf } from './row-amounts.ts';
-import type { Device, Table } from './table.ts';
+import type { Device, Row, Table } from './table.ts';
 
 interface Open {
   /** The line of the head. */
@@ -143,11 +143,26 @@ function tablesOf(open: Open): readonly Table[] {
       devices,
       ...(nRanks && { nDevices: nRanks }),
       rows: rowsOf(group, { columns, delimiter: open.delimiter, line, fromLast: open.isInPlaceFirst }),
+      ...(hasUnnamedRates(columns) && { hasUnnamedRates: true }),
       cutRows: [],
     };
     if (!contradictsRanks(table)) return table;
+    // DeepSpeed prints the input of one rank as the size of an all-gather, and the bandwidths of the whole message.
+    const whole = { ...table, rows: table.rows.map((row) => scaledRow(row, nRanks ?? 1)) };
+    if (program === 'all_gather' && !isShare && !contradictsRanks(whole)) return whole;
     // Means of bandwidths differ from those that follow from the mean time.
     const unknown = { value: Number.NaN, error: 0 };
     return { ...table, rows: table.rows.map((row) => ({ ...row, busBandwidth: unknown })) };
   });
 }
+
+const hasUnnamedRates = (columns: readonly Column[]): boolean =>
+  columns.every(
+    ({ role, words }) => role !== 'time' && role !== 'busBandwidth' && !(role === 'algBandwidth' && /alg/.test(words)),
+  );
+
+const scaledRow = ({ size, algBandwidth: { value, error }, ...row }: Row, factor: number): Row => ({
+  ...row,
+  size: factor * size,
+  algBandwidth: { value: factor * value, error: factor * error },
+});

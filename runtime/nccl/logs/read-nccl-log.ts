@@ -23,6 +23,8 @@ export interface NcclRun {
   readonly points: readonly NcclPoint[];
   /** Lines of incomplete rows, which are omitted. */
   readonly cutRows: readonly number[];
+  /** Present if the times follow from bandwidths that may also be bus bandwidths, and would then differ. */
+  readonly hasUnnamedRates?: true;
 }
 
 export interface NcclPoint {
@@ -199,6 +201,7 @@ function runOf(table: Table, collective: Measured, ranks: number): NcclRun {
     busFactor: busFactor(collective, nRanks),
     points: pointsOf(table, collective, nRanks),
     cutRows: table.cutRows,
+    ...(table.hasUnnamedRates && busFactor(collective, nRanks) !== 1 && { hasUnnamedRates: true }),
   };
 }
 

@@ -2,15 +2,39 @@
  * Finds the period of a long sequence, such as the messages of training steps. The beginning may differ, and other
  * items may occur between repetitions: a period is accepted if 90 % of the items match.
  */
+import { groupBy } from '../../base/group-by.ts';
 
-const LEAST_MATCHING = 0.9;
+const MAX_MISMATCHES = 0.1;
 /** Number of items that are searched, which is enough for periods of a thousand. */
 const LOOKED_AT = 4000;
 
-/** One repetition; empty if the sequence does not repeat. */
+/** B. Smaller messages are metrics, which a training may reduce only every few steps. */
+const MIN_GRADIENT = 1000;
+export const MIN_REPETITIONS = 3;
+/** A longer period is preferred if it has at most this part of the mismatches. */
+const BETTER = 0.25;
+
+/**
+ * One repetition of these message sizes; empty if the sequence does not repeat.
+ *
+ * The equal layers of a model repeat within a step. In `head a b a b ... a b embedding`, the period `a b` matches most
+ * items, but only the whole step also matches the rest.
+ */
 export function repeatingPart(sequence: readonly number[]): readonly number[] {
-  const distance = distanceIn(sequence.slice(-LOOKED_AT));
-  if (distance === undefined) return [];
+  const items = sequence.slice(-LOOKED_AT);
+  const shortest = distanceIn(items, 1, 2, MAX_MISMATCHES);
+  if (shortest === undefined) return [];
+  const bySize = groupBy(items, (size) => size);
+  const isGradient = (size: number): boolean =>
+    size >= MIN_GRADIENT && (bySize.get(size)?.length ?? 0) >= MIN_REPETITIONS;
+  const [part, gradients] = [partOf(sequence, shortest), items.filter(isGradient)];
+  const inner = part.filter(isGradient).length;
+  const missed = inner > 0 ? mismatches(gradients, inner) : 0;
+  const outer = missed > 0 ? distanceIn(gradients, inner + 1, MIN_REPETITIONS, BETTER * missed) : undefined;
+  return outer === undefined ? part : partOf(sequence.filter(isGradient), outer);
+}
+
+function partOf(sequence: readonly number[], distance: number): readonly number[] {
   // An exact repetition begins with the first item of a period; items before it do not belong to it.
   let best = { start: 0, length: 0 };
   for (let start = 0; start + distance < sequence.length; ) {
@@ -22,12 +46,17 @@ export function repeatingPart(sequence: readonly number[]): readonly number[] {
   return sequence.slice(best.start, best.start + distance);
 }
 
-function distanceIn(items: readonly number[]): number | undefined {
-  for (let distance = 1; 2 * distance <= items.length; distance++) {
-    const nPairs = items.length - distance;
-    let nAlike = 0;
-    for (let i = 0; i < nPairs; i++) if (items[i] === items[i + distance]) nAlike++;
-    if (nAlike >= LEAST_MATCHING * nPairs) return distance;
-  }
+/** The first period from `least` on that occurs `nTimes` or more, with at most the given share of mismatches. */
+function distanceIn(items: readonly number[], least: number, nTimes: number, tolerated: number): number | undefined {
+  for (let distance = least; nTimes * distance <= items.length; distance++)
+    if (mismatches(items, distance) <= tolerated) return distance;
   return undefined;
+}
+
+/** The share of the items that differ from the item at this distance. */
+function mismatches(items: readonly number[], distance: number): number {
+  const nPairs = items.length - distance;
+  let nDifferent = 0;
+  for (let i = 0; i < nPairs; i++) if (items[i] !== items[i + distance]) nDifferent++;
+  return nDifferent / nPairs;
 }

@@ -45,8 +45,10 @@ export interface Profile {
   /** The ranks of each process group. */
   readonly groups: readonly (readonly number[])[];
   readonly collectives: readonly ProfiledCollective[];
-  /** By rank, each with its tasks in the order of their calls. */
-  readonly ranks: readonly { readonly rank: number; readonly tasks: readonly Task[] }[];
+  /** Present if some collectives count as collectives of all ranks, because the traces lack the ranks of their group. */
+  readonly hasUnknownGroups?: true;
+  /** By rank, each with its tasks in the order of their calls, and the time of its steps before and after these. */
+  readonly ranks: readonly { readonly rank: number; readonly tasks: readonly Task[]; readonly idle?: number }[];
   /** Traces that were left out, because a later one is of the same rank. */
   readonly nRepeated: number;
 }
@@ -80,7 +82,10 @@ export function profileOf(traces: readonly RankTrace[]): Profile {
     return { collective, size: size || undefined, group: [...groups.keys()].indexOf(key), transfer: rounded(transfer) };
   });
   const [{ gpu, nDevices, nSteps }] = chosen;
-  const ranks = chosen.map(({ rank, work }) => ({ rank, tasks: tasksOf(work, indices) }));
+  const ranks = chosen.map(({ rank, work, idle }) => ({ rank, tasks: tasksOf(work, indices), ...(idle && { idle }) }));
+  const hasUnknownGroups = [...indices.keys()].some(
+    ({ message }) => !message?.ranks && (message?.groupSize ?? nRanks) < nRanks,
+  );
   return {
     nRanks,
     gpu,
@@ -90,9 +95,13 @@ export function profileOf(traces: readonly RankTrace[]): Profile {
     collectives,
     ranks,
     ...(chosen.every(({ hasShapes }) => hasShapes) && { hasShapes: true }),
+    ...(hasUnknownGroups && { hasUnknownGroups }),
     nRepeated: traces.length - chosen.length,
   };
 }
+
+export const UNKNOWN_GROUPS =
+  'the traces lack the ranks of some smaller process groups, so their collectives count as collectives of all ranks; profile with a recent PyTorch';
 
 const rounded = (time: number): number => Math.round(10 * time) / 10;
 

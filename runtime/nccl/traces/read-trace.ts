@@ -4,6 +4,7 @@
 import { FileError } from '../../base/files/file-error.ts';
 import { createTraceScanner } from './scan-trace.ts';
 import { type Annotation, isOfLibrary, messageOf, type TracedMessage, type TraceEvent } from './trace-events.ts';
+import { type Span, stepsOf, type TracedSteps } from './traced-steps.ts';
 
 /** Times are in microseconds from the first call. */
 export interface Work {
@@ -19,14 +20,12 @@ export interface Work {
   readonly message?: TracedMessage;
 }
 
-export interface RankTrace {
+export interface RankTrace extends TracedSteps {
   readonly rank?: number;
   readonly nRanks?: number;
   readonly gpu?: string;
   /** GPUs that the process sees. */
   readonly nDevices: number;
-  /** Number of `ProfilerStep`s; 0 if the profiler had no schedule. */
-  readonly nSteps: number;
   /** Present if it was recorded with `record_shapes=True`. */
   readonly hasShapes?: true;
   readonly work: readonly Work[];
@@ -38,11 +37,6 @@ export interface TraceReader {
   finish(): RankTrace;
 }
 
-interface Span {
-  readonly start: number;
-  readonly end: number;
-}
-
 /** Whether the beginning of a file is that of a trace. */
 export const isTrace = (head: string): boolean =>
   /^\s*[{[]/.test(head) &&
@@ -52,7 +46,7 @@ export const isTrace = (head: string): boolean =>
 const CATEGORY = /"cat"\s*:\s*"(\w*)"/;
 const OF_GPU = /^(?:kernel|(?:gpu_)?mem(?:cpy|set))$/i;
 const CALLS = /^(?:cuda_runtime|cuda_driver|runtime)$/i;
-const OF_HOST = /"(?:record_param_comms|ProfilerStep#\d+|nccl:[^"]+)"/;
+const OF_HOST = /"(?:record_param_comms|ProfilerStep#\d+|Optimizer\.step#[^"]+|nccl:[^"]+)"/;
 
 export function createTraceReader(): TraceReader {
   const onGpu: (Span & { correlation: unknown; stream: number; kernel?: string; args?: TraceEvent['args'] })[] = [];
@@ -60,7 +54,8 @@ export function createTraceReader(): TraceReader {
   const ofHost: Work[] = [];
   const launches: (Span & Pick<TraceEvent, 'args'>)[] = [];
   const annotations: (Span & Annotation)[] = [];
-  const steps = new Set<string>();
+  const steps = new Map<string, Span>();
+  const updates: number[] = [];
   const fields: Record<string, unknown> = {};
   const take = (category: string, { name = '', ts, dur, args }: TraceEvent): void => {
     const start = Number(ts);
@@ -73,7 +68,8 @@ export function createTraceReader(): TraceReader {
       calls.set(args?.correlation, start);
       const kind = /Synchronize$/.test(name) ? 'sync' : /StreamWaitEvent$/.test(name) ? 'wait' : undefined;
       if (kind) ofHost.push({ kind, called: start, ...span, stream: 0 });
-    } else if (name.startsWith('ProfilerStep')) steps.add(name);
+    } else if (name.startsWith('ProfilerStep')) steps.set(name, span);
+    else if (name.startsWith('Optimizer.step')) updates.push(start);
     else if (name.startsWith('nccl:')) annotations.push({ ...span, name, args });
     else if (args?.['Collective name'] !== 'wait') launches.push({ ...span, args });
   };
@@ -104,7 +100,13 @@ export function createTraceReader(): TraceReader {
     });
     // NCCL lets its own stream wait at each launch.
     const others = ofHost.filter(({ kind, called }) => kind === 'sync' || !launchAt(called));
-    return { ...headOf(fields), nSteps: steps.size, work: fromZero([...work, ...others]) };
+    const earlierEnd = onGpu.reduce(
+      (last, { end, correlation }) => (calls.has(correlation) ? last : Math.max(last, end)),
+      Number.NEGATIVE_INFINITY,
+    );
+    work.sort((a, b) => a.called - b.called);
+    const marks = { steps: [...steps.values()], updates, earlierEnd };
+    return { ...headOf(fields), ...stepsOf(marks, work), work: fromZero([...work, ...others]) };
   };
   return { push: scanner.push, finish };
 }

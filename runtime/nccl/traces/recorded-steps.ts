@@ -1,7 +1,8 @@
 /** A profile as the steps that an experiment replays, with its collectives in the terms of the simulator. */
 import { COLLECTIVES, type Collective, type RankGroups } from '../../api/collective.ts';
 import type { RecordedSteps, StepPart } from '../../api/workload.ts';
-import { COMPUTE, hasAllRanks, type Profile, SEND, SYNC } from './profile.ts';
+import { upperFirst } from '../diagnosis/words.ts';
+import { COMPUTE, hasAllRanks, type Profile, SEND, SYNC, UNKNOWN_GROUPS } from './profile.ts';
 import { profileIn } from './read-profile.ts';
 import { replay, type Waits } from './replay.ts';
 import { perStep } from './time-in-collectives.ts';
@@ -61,6 +62,13 @@ function stepsOf(profile: Profile, waits: Waits): RecordedSteps {
             `The traces cover only ${ranks.length} of ${nRanks} ranks, ` +
               'so time spent waiting for the other ranks remains in the step, and the step time is an upper bound.',
           ]),
+      ...(profile.nSteps > 0
+        ? []
+        : [
+            'The traces do not show their steps, so a whole trace counts as one step. ' +
+              'To mark steps, give the profiler a `schedule` and call its `step()`.',
+          ]),
+      ...(profile.hasUnknownGroups ? [`${upperFirst(UNKNOWN_GROUPS)}.`] : []),
       ...(nKept > 0
         ? [`${nKept} NCCL kernels keep their measured times, because the traces lack their sizes or peers.`]
         : []),

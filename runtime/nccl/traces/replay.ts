@@ -14,7 +14,7 @@ import { COMPUTE, isCollective, type Profile, SYNC, type Task, WAIT } from './pr
 export type Waits = 'fewest' | 'most';
 
 export interface Replayed {
-  /** Microseconds from the first task of a GPU to its last, on the rank that takes longest. */
+  /** Microseconds of all steps, on the rank that takes longest. */
   readonly time: number;
   /** Of each task of the first rank: start and end, from the start of its first task on the GPU. */
   readonly spans: readonly (readonly [start: number, end: number])[];
@@ -146,5 +146,6 @@ export function replay(profile: Profile, transferOf: (collective: number) => num
       }
     }
   }
-  return { time: results.reduce((most, { time }) => Math.max(most, time), 0), spans: results[0].spans };
+  const time = results.reduce((most, result, i) => Math.max(most, result.time + (ranks[i].idle ?? 0)), 0);
+  return { time, spans: results[0].spans };
 }

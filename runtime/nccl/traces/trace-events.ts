@@ -21,6 +21,8 @@ export interface TracedMessage {
   /** The name of the process group, and its ranks if the event lists them all. */
   readonly group?: string;
   readonly ranks?: readonly number[];
+  /** Older versions of PyTorch record only this of the process group. */
+  readonly groupSize?: number;
   /** Whether it joins only two ranks of its group, as the sends of a pipeline do. */
   readonly isSend?: true;
 }
@@ -91,6 +93,7 @@ export function messageOf(
     size: size > 0 ? size : undefined,
     group: group === undefined ? undefined : String(group),
     ranks: listed?.match(/\d+/g)?.map(Number),
+    groupSize: Number(args['Group size']) || undefined,
     ...(collective === undefined &&
       (/send|recv/i.test(operation) || (operation !== '' && /SendRecv/.test(kernel))) && { isSend: true }),
   };

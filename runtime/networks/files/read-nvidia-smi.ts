@@ -35,6 +35,10 @@ const MESH_OR_SWITCH =
   'the file does not name the GPUs, so `NV6` is read as six NVLinks to each other GPU, as between four H100; for V100 ' +
   'in a DGX-2, which have six NVLinks to a switch, add the output of `nvidia-smi -L` above the table';
 
+/** A bridge between two RTX 3090 also has four NVLinks, but slower ones. */
+const BRIDGE =
+  'the file does not name the GPUs, so each NVLink of `NV4` is assumed to have 25 GB/s, as on A100; use `nvlink: 14 GB/s` for RTX 3090, A40 and A6000';
+
 /**
  * `nvlink` is in B/s per link and direction; 0 to derive it from the GPU names in the text.
  * @throws FileError
@@ -53,7 +57,8 @@ export function readNvidiaSmi(text: string, nvlink: number): Graph {
     .slice(0, 1)
     .map((other) => `line ${other.line} is not part of the table and is ignored: \`${other.text.slice(0, 60)}\``);
   if (most === undefined && nSwitches === 0 && isUniform(counts, 6)) notes.push(MESH_OR_SWITCH);
-  // Tables with fewer NVLinks are from GPUs that all have the usual speed, or nearly.
+  if (!named && counts.some((row) => row.filter(Boolean).join() === '4')) notes.push(BRIDGE);
+  // Other tables with fewer NVLinks are from GPUs that all have the usual speed, or nearly.
   if (!named && links.some(({ bandwidth }) => bandwidth === MOST_NVLINKS * USUAL_NVLINK)) notes.push(AMBIGUOUS);
   const isJoined = gpus.length < 2 || joinsAll(gpus.length + nSwitches, links);
   const pcie = switchTree(gpus.length, gpus.length + nSwitches, DISTANCES.length, pcieDistances(matrix), line);

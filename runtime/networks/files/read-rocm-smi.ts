@@ -25,6 +25,9 @@ export const ROCM_SMI: GraphFormat = {
 /** B/s of an XGMI link of MI300X, for text that does not name the GPUs. */
 const USUAL = 64e9;
 
+const ONE_LINK =
+  'the file has no bandwidths, so neighbouring GPUs are assumed to have one XGMI link, although MI250 have up to four; use the output of `amd-smi topology`';
+
 /** Headings of the tables in both tools. */
 const TABLES = {
   type: /link type/i,
@@ -79,6 +82,8 @@ export function readRocmSmi(text: string, xgmi: number): Graph {
           'the file does not name the GPUs, so each XGMI link is assumed to have 64 GB/s, as on MI300X; set another speed with `nvlink: 50 GB/s`',
         ]
       : [];
+  // Boards on which some GPUs are not neighbours have several links between others.
+  if (!tables.has('bandwidth') && weights.some((weight) => weight > least)) notes.push(ONE_LINK);
   const nRanks = gpus.length;
   // Two hops lead over one processor, three over two.
   const hops = (a: number, b: number): number => Number(cell('hops', a, b) ?? 2);

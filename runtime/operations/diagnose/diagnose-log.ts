@@ -135,6 +135,7 @@ async function diagnoseRun(
   let answer: Answer;
   const assumed = [
     ...(run.isNamed || setting.of ? [] : ['the collective, which you can set with `--of`']),
+    ...(run.hasUnnamedRates ? ['algorithm bandwidths; for bus bandwidths, name the column `busbw`'] : []),
     ...(run.areRanksGuessed ? [`${ranks} ranks`] : []),
     ...(trouble.progress.lastRank >= ranks && !isSplit(facts)
       ? [

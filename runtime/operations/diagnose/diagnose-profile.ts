@@ -14,7 +14,7 @@ import { upperFirst } from '../../nccl/diagnosis/words.ts';
 import { quoted } from '../../nccl/facts/describe-facts.ts';
 import { factsOf, vendorOf } from '../../nccl/facts/read-facts.ts';
 import type { Transport } from '../../nccl/model/machine.ts';
-import { hasAllRanks, type Profile, SEND } from '../../nccl/traces/profile.ts';
+import { hasAllRanks, type Profile, SEND, UNKNOWN_GROUPS } from '../../nccl/traces/profile.ts';
 import { type TimeInCollectives, timeInCollectives } from '../../nccl/traces/time-in-collectives.ts';
 import { candidatesOf, causesOf, type Setting } from './candidates.ts';
 import { DiagnosisError, MissingMachineError } from './described-machine.ts';
@@ -105,6 +105,7 @@ export async function diagnoseProfile(
     `the traces of ${ranks.length} of ${nRanks} ranks${nSteps > 0 ? `, with ${nSteps} step${nSteps === 1 ? '' : 's'}` : ''}`,
     ...(gpu ? [`the GPUs are ${quoted(gpu)}`] : []),
     ...(nRepeated > 0 ? [`${nRepeated} earlier traces of the same ranks are ignored`] : []),
+    ...(profile.hasUnknownGroups ? [UNKNOWN_GROUPS] : []),
   ];
   const assumed =
     setting.given || answers.length === 0

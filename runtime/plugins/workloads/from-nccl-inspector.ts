@@ -15,8 +15,10 @@ group them differently.
 **Compute time** is not in the log. \`forward\` and \`backward\` set it, and it is divided among the gradients in
 proportion to their bytes.
 
-**Groups** If the log has several process groups, the one with the most reduced bytes is used. A log without
-all-reduces, such as a log of training with sharded parameters, is an error, and so is a log without repeated steps.
+**Groups** If the log has several process groups, the one with the most reduced bytes is used. A warning names other groups and
+collectives that repeat, as with sharded parameters. A log without all-reduces is an error, and so is a log without repeated steps.
+
+**Steps** are found from the sizes alone. If all messages have the same size, each counts as a step.
 
 **Validated** by sizes and order for a log with known steps and other messages between them.`,
   cites: [
@@ -42,7 +44,8 @@ all-reduces, such as a log of training with sharded parameters, is an error, and
   check: ({ file }): readonly Finding[] => {
     const found = (message: string, hint: string): Finding => ({ code: 'workload/file', message, hint, param: 'file' });
     try {
-      if (readInspectedTraining(file).step.length > 0) return [];
+      const { step, omitted } = readInspectedTraining(file);
+      if (step.length > 0) return omitted ? [omittedFinding(omitted.share, omitted.collectives)] : [];
       return [
         found(
           'expected all-reduces that repeat in every step, found no repeating pattern',
@@ -67,6 +70,14 @@ all-reduces, such as a log of training with sharded parameters, is an error, and
       update: 0,
     };
   },
+});
+
+const omittedFinding = (share: number, collectives: readonly string[]): Finding => ({
+  code: 'workload/omitted',
+  severity: 'warning',
+  message: `the workload has only the all-reduces of one process group, and omits ${Math.round(100 * share)} % of the logged bytes: ${collectives.join(', ')}`,
+  hint: 'for a training with sharded parameters or tensor parallelism, use `fromProfile` or `pretrain`',
+  param: 'file',
 });
 
 /** B per number. Only used to display the number of parameters. */

@@ -116,8 +116,11 @@ function readTogether(files: readonly ReadFile[]): readonly ReadFile[] {
     const { reader, text } = file;
     const base = read.findLast((other) => other.reader === reader && other.settings.written);
     const settings = base && reader.category === 'program' && reader.read?.(text, base.settings.written?.values);
-    // The notes on a configuration may no longer be true, and the new settings repeat all that are.
-    if (settings && isConfiguration(base)) read.splice(read.indexOf(base), 1);
+    if (settings) {
+      // The new settings repeat all that still holds, except the notes on how a script was read.
+      const { written, notes } = base.settings;
+      read[read.indexOf(base)] = { ...base, settings: { written, notes: isConfiguration(base) ? [] : notes } };
+    }
     read.push(settings ? { ...file, settings } : file);
   }
   return read;
@@ -136,6 +139,8 @@ function combine(files: readonly ReadFile[], catalog: Catalog, options: ImportOp
     mostContext: last('mostContext'),
   };
   const { sequence = context, ...model } = modelOf(said, catalog, notes);
+  if (options.modelName && said.sizes && model.model?.split('(')[0] !== modelNamed(options.modelName, catalog)?.name)
+    notes.push(`The files give the sizes of another model, so \`${options.modelName}\` is not used.`);
   const measured = {
     gpuName: last('gpuName'),
     gpusPerNode: last('gpusPerNode'),

@@ -36,6 +36,8 @@ export function readDeepspeed(text: string): TrainingSettings | undefined {
     notes.push(
       'The file disables half precision: matrix multiplications in fp32 are much slower than this plan assumes.',
     );
+  else if (!halves.some(Boolean))
+    notes.push('The file does not enable `bf16` or `fp16`: the plan assumes that the trainer does.');
   const devices = ['optimizer', 'param'].map((what) =>
     choice(`zero_optimization.offload_${what}.device`, ['cpu', 'nvme']),
   );

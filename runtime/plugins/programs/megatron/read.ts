@@ -18,6 +18,7 @@ import { sizesOf } from './model-flags.ts';
 import { noteUnmodelled, refusalOf } from './unmodelled.ts';
 
 const OWN = /--((tensor|pipeline)[-_]model[-_]parallel[-_]size|micro[-_]batch[-_]size|num[-_]layers)\b/;
+const DIVIDING = ['tensor_model_parallel_size', 'pipeline_model_parallel_size', 'micro_batch_size', 'num_layers'];
 
 const ITERATION = /elapsed time per iteration \((ms|s)\):\s*([\d.]+)(?:.*?global batch size:\s*(\d+))?/g;
 const ARGUMENTS = /--- arguments ---/g;
@@ -30,7 +31,8 @@ export function readMegatron(source: string): TrainingSettings | undefined {
     ([, name, value]) => [name, value] as const,
   );
   const iterations = [...text.matchAll(ITERATION)];
-  if (dumped.length > 0) return withNotes(settingsOf(new Map(dumped), iterations), notes);
+  if (dumped.some(([name]) => DIVIDING.includes(name)))
+    return withNotes(settingsOf(new Map(dumped), iterations), notes);
   return iterations.length > 0
     ? settingsOf(flagsInText(text), iterations)
     : readScript(text, OWN, (flags, written) => settingsOf(flags, [], written));
@@ -43,12 +45,7 @@ function settingsOf(
 ): TrainingSettings | undefined {
   const settings = createSettings(flags);
   const { number, isOn, notes } = settings;
-  const isDivided = [
-    'tensor_model_parallel_size',
-    'pipeline_model_parallel_size',
-    'micro_batch_size',
-    'num_layers',
-  ].some(isOn);
+  const isDivided = DIVIDING.some(isOn);
   if (!isDivided && iterations.length === 0) return undefined;
   // While the batch grows, only the last steps are those of the training.
   const batch = iterations.at(-1)?.[3];

@@ -1,6 +1,6 @@
 /** Reads the flags of the training command in a shell script, and names what the script leaves open. */
 import type { TrainingSettings } from '../../../api/program.ts';
-import { slurmVariables, slurmWords } from './launcher.ts';
+import { slurmVariables, slurmWords, srunWords } from './launcher.ts';
 import { listOf, withNotes } from './settings.ts';
 import { isUnknown, shownText, withoutUnknown } from './shell/expand.ts';
 import { type Trace, traceScript } from './shell/trace-script.ts';
@@ -78,7 +78,7 @@ export function readScript(
   const environment = slurmVariables(flagsOf(slurm).flags);
   const readWords = (words: readonly string[]) => {
     const args = words.slice(words.findIndex((word) => word.endsWith('.py')) + 1);
-    return read(flagsOf([...slurm, ...words]).flags, [...flagsOf(args).flags.keys()]);
+    return read(flagsOf([...slurm, ...srunWords(words), ...words]).flags, [...flagsOf(args).flags.keys()]);
   };
   const keyOf = (words?: readonly string[]): string => JSON.stringify((words && readWords(words)) ?? null);
 

@@ -21,6 +21,12 @@ export const slurmWords = (script: string): readonly string[] =>
     )
     .map((word) => SHORT[word] ?? word);
 
+/** The `-N` of `srun` as a long option. Scripts also use `-N 1` to start the launcher on each of their nodes. */
+export function srunWords(words: readonly string[]): readonly string[] {
+  const nodes = /\bsrun (?:(?!\S+\.py )\S+ )*?-N ?(\d+) /.exec(words.join(' '))?.[1];
+  return Number(nodes) > 1 ? [`--nodes=${nodes}`] : [];
+}
+
 /** The first of these flags that is a count, such as `4`, `4:4` or `gpu:h100:4`. */
 const countIn = (flags: ReadonlyMap<string, string>, ...names: readonly string[]): number | undefined =>
   names
@@ -51,13 +57,20 @@ export function gpusOfLauncher(
   const gpuName = ['gres', 'gpus_per_node', 'gpus', 'constraint']
     .map((name) => /\b[a-z]+\d{2,}[\w-]*/i.exec(flags.get(name) ?? '')?.[0])
     .find(Boolean);
-  const hasOwnLauncher = flags.has('nproc_per_node') || flags.has('num_gpus');
+  const nTasks = countIn(flags, 'ntasks_per_node');
+  // Without a number, `deepspeed` and `accelerate` use all GPUs of a node.
+  const hasOwnLauncher =
+    flags.has('nproc_per_node') ||
+    flags.has('num_gpus') ||
+    (nTasks === 1 && ['hostfile', 'num_nodes', 'num_machines'].some((name) => flags.has(name)));
   const tasks = hasOwnLauncher ? [] : ['ntasks_per_node'];
   const nodes = countIn(flags, 'nnodes', 'num_nodes', 'nodes');
   const total = countIn(flags, 'gpus', ...(hasOwnLauncher ? [] : ['ntasks', 'np']));
   const gpusPerNode =
     countIn(flags, 'nproc_per_node', 'num_gpus', 'gpus_per_node', 'gres', ...tasks) ??
     (total && nodes && total % nodes === 0 ? total / nodes : undefined);
+  if (!hasOwnLauncher && nTasks && nTasks > 1 && gpusPerNode && nTasks < gpusPerNode)
+    notes.push(`A node has ${nTasks} tasks for ${gpusPerNode} GPUs: the plan assumes that all GPUs are used.`);
   if (nodes === undefined) {
     const hasSeveral = ['nnodes', 'num_nodes', 'nodes', 'hostfile'].some((name) => flags.has(name));
     return { gpuName, gpusPerNode, nRanks: total ?? (hasSeveral ? undefined : gpusPerNode) };

@@ -51,7 +51,7 @@ const DEFAULTS = Object.entries({
   'compile.enable': 'false',
 });
 
-const STEP = /step: +\d+ .*\b[tw]ps: +([\d,]+)/g;
+const STEP = /(?<!validate )step: +\d+ .*\b[tw]ps: +([\d,]+)/g;
 const MESH = /device mesh with/g;
 
 const DTYPES = ['bfloat16', 'float32'];
@@ -253,6 +253,11 @@ function* settingsOfLog(text: string): Generator<readonly [string, string]> {
     const value = pattern.exec(text)?.[1];
     if (value) yield [name, value];
   }
+  // A log with its whole start mentions these if they are on, whatever other files say.
+  if (text.search(MESH) < 0 || !said['training.global_batch_size'].test(text)) return;
+  if (!/float8|fp8|\bmx/i.test(text)) yield ['model.converters', 'false'];
+  if (!/compil/i.test(text)) yield ['compile.enable', 'false'];
+  if (!/activation checkpointing|budget/i.test(text)) yield ['activation_checkpoint.mode', 'none'];
 }
 
 /** The degrees of parallelism in a log, under the names of the settings. */

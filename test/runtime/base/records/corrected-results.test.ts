@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { correctedWarnings } from '../../../../runtime/report/notes/corrected-warnings.ts';
 import { planned } from '../../../held-out/project.ts';
+import { STRAGGLER, writeTraces } from '../../nccl/traces/write-traces.ts';
 import { planBeside } from '../../networks/files/plan-beside.ts';
 
 const SEARCH = 'with sgd(lr) for 9 steps\nsearch lr = 0.01 .. 1 log\nminimize loss within 9 runs';
@@ -39,6 +40,16 @@ describe('the warning on corrected results', () => {
       );
     });
   }
+
+  it('is given for a profile without steps', async () => {
+    const [marked] = writeTraces(STRAGGLER);
+    const source =
+      'experiment e { allreduce fromProfile("./trace.json") on switched(4, bandwidth: 1 GB/s) using ring }';
+    for (const trace of [marked, marked.replaceAll('ProfilerStep', 'step')]) {
+      const [experiment] = await planBeside({ 'trace.json': trace }, source);
+      assert.equal(correctedWarnings('0.12.0', { experiment }).length, trace === marked ? 0 : 1);
+    }
+  });
 
   it('is given for `nccl` below one spine, for `bruck` on a switch, and for `direct` on units', async () => {
     for (const [network, algorithm, isWarned] of [

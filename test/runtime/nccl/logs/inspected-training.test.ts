@@ -68,6 +68,22 @@ describe('training seen by NCCL Inspector', () => {
     );
   });
 
+  it('has the whole step of a model with equal layers', () => {
+    for (const layer of [[25e6], [16e6, 18e6, 14e6]]) {
+      const step = [1e6, ...Array.from({ length: 32 }, () => layer).flat(), 130e6];
+      const training = readInspectedTraining(logOf({ step, nSteps: 10, nRanks: 8, loss: 3 }, [0]));
+      assert.deepEqual(training.step.toSorted(), step.toSorted());
+      assert.equal(training.omitted, undefined);
+    }
+  });
+
+  it('names the repeated collectives that its step omits', () => {
+    const log = logOf({ step: [8e6], nSteps: 10, nRanks: 8, loss: 50 }, [0]);
+    const shards = logOf({ step: [3e6], nSteps: 10, nRanks: 8, loss: 50 }, [0]).replaceAll('AllReduce', 'AllGather');
+    const { omitted } = readInspectedTraining(keepOfInspectorLog(`${log}\n${shards}`));
+    assert.deepEqual(omitted, { share: 24 / (24 + 8), collectives: ['`allGather` among 8 ranks'] });
+  });
+
   it('is read from a list of objects', () => {
     const log = logOf({ step: [1e6], nSteps: 12, nRanks: 8, loss: 50 }, [0]);
     const list = `[${log.replaceAll('\n', ',')}]`;

@@ -168,3 +168,15 @@ describe('log of an MPI benchmark', () => {
     );
   });
 });
+
+describe("DeepSpeed's benchmark of an all-gather", () => {
+  it('has the input of one rank as its size, which the bus bandwidth shows', () => {
+    const log = `---- Performance of all_gather on 8 devices ----
+Size (Bytes)   Description   Duration   Throughput (Gbps)   BusBW (Gbps)
+1000000        250000x4      0.100 ms   640.000             560.000
+4000000        1000000x4     0.320 ms   800.000             700.000`;
+    const sizesIn = (text: string): readonly number[] => readNcclLog(text, 'allGather').points.map(({ size }) => size);
+    assert.deepEqual(sizesIn(log), [8e6, 32e6]);
+    assert.deepEqual(sizesIn(log.replace('1000000 ', '8000000 ').replace('\n4000000 ', '\n32000000')), [8e6, 32e6]);
+  });
+});

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { type Profile, profileOf } from '../../../../runtime/nccl/traces/profile.ts';
 import { createTraceReader, type RankTrace } from '../../../../runtime/nccl/traces/read-trace.ts';
+import { recordedStepsIn } from '../../../../runtime/nccl/traces/recorded-steps.ts';
 import { replay } from '../../../../runtime/nccl/traces/replay.ts';
 import { timeInCollectives } from '../../../../runtime/nccl/traces/time-in-collectives.ts';
+import type { TraceEvent } from '../../../../runtime/nccl/traces/trace-events.ts';
 import { type MadeUp, STRAGGLER, writeTraces } from './write-traces.ts';
 
 function read(text: string, piece = text.length): RankTrace {
@@ -74,5 +76,57 @@ describe('the traces of a training', () => {
     assert.throws(() => read(text.slice(0, -40)), /is truncated/);
     const other = writeTraces({ ...STRAGGLER, nRanks: 2 })[1];
     assert.throws(() => profileOf([read(text), read(other)]), /found traces with 4 and with 2 ranks/);
+  });
+});
+
+describe('the steps of a trace', () => {
+  /** The trace of rank 0, with three steps of 14.3 ms. */
+  function changed(change: (event: TraceEvent) => readonly TraceEvent[]): string {
+    const trace = JSON.parse(writeTraces(STRAGGLER)[0]);
+    return JSON.stringify({ ...trace, traceEvents: trace.traceEvents.flatMap(change) });
+  }
+  const withMarks = (change: (mark: TraceEvent, start: number) => readonly TraceEvent[]): string =>
+    changed((event) => (event.name?.startsWith('ProfilerStep') ? change(event, Number(event.ts)) : [event]));
+  const stepTimeOf = (text: string): number => inUs(timeInCollectives(profileOf([read(text)])).stepTime);
+  const notesOf = (text: string): string => recordedStepsIn(text, 'most').notes.join();
+  const update = (ts: number): TraceEvent => ({
+    cat: 'user_annotation',
+    name: 'Optimizer.step#AdamW.step',
+    ts,
+    dur: 1,
+  });
+
+  it('are the steps of the optimizer if the profiler had no schedule', () => {
+    const text = withMarks((_, start) => [update(start + 6)]);
+    assert.equal(stepTimeOf(text), 14_300);
+    assert.doesNotMatch(notesOf(text), /counts as one step/);
+  });
+
+  it('are unknown if optimizers follow each other', () => {
+    const text = withMarks((_, start) => [update(start + 6), update(start + 8)]);
+    assert.equal(stepTimeOf(text), 3 * 14_300);
+    assert.match(notesOf(text), /a whole trace counts as one step/);
+  });
+
+  it('do not include the empty step after a loop that ends before the schedule', () => {
+    const empty = { name: 'ProfilerStep#3', ts: 1e9 + 50_000, dur: 10 };
+    const text = withMarks((mark) => (mark.name === 'ProfilerStep#2' ? [mark, { ...mark, ...empty }] : [mark]));
+    assert.equal(stepTimeOf(text), 14_300);
+  });
+
+  it('include the time before the first launch and after the last kernel', () => {
+    const longer = { 'ProfilerStep#0': { ts: 1e9 - 6000, dur: 6009 }, 'ProfilerStep#2': { dur: 43_000 - 20 + 3000 } };
+    const extended = (event: TraceEvent): TraceEvent => ({ ...event, ...longer[event.name as keyof typeof longer] });
+    const isEarlier = ({ args }: TraceEvent): boolean => args?.correlation === -1;
+    assert.equal(stepTimeOf(changed((event) => (isEarlier(event) ? [] : [extended(event)]))), 14_300 + 9000 / 3);
+    // While the GPU still runs the previous step, the host delays nothing.
+    assert.equal(stepTimeOf(changed((event) => [extended(event)])), 14_300 + 3000 / 3);
+  });
+
+  it('have a note if a smaller group has no ranks', () => {
+    const sized = (size: number): string =>
+      changed((event) => [{ ...event, args: { ...event.args, 'Process Group Ranks': undefined, 'Group size': size } }]);
+    assert.match(notesOf(sized(2)), /count as collectives of all ranks/);
+    assert.doesNotMatch(notesOf(sized(4)), /count as collectives of all ranks/);
   });
 });

@@ -102,6 +102,12 @@ describe('the table of nvidia-smi topo -m', () => {
     assert.deepEqual(read(`NVIDIA H100\n${text}`).notes, []);
   });
 
+  it('asks for the names of a pair of GPUs with `NV4`', () => {
+    assert.match(read(uniform(2, 'NV4')).notes?.[0] ?? '', /use `nvlink: 14 GB\/s` for RTX 3090/);
+    assert.deepEqual(read(`NVIDIA GeForce RTX 3090\n${uniform(2, 'NV4')}`).notes, []);
+    assert.deepEqual(read(uniform(4, 'NV4')).notes, []);
+  });
+
   it('has a switch for each distance over PCIe', () => {
     const near = (a: number, b: number) => (a >> 1 === b >> 1 ? 'PIX' : a >> 2 === b >> 2 ? 'NODE' : 'SYS');
     const rows = Array.from({ length: 8 }, (_, a) =>

@@ -26,7 +26,8 @@ describe('the tables of rocm-smi and amd-smi', () => {
     assert.match(notes?.[0] ?? '', /^the file does not name the GPUs, .*is assumed to have 64 GB\/s, as on MI300X/);
     assert.deepEqual(joined(readRocmSmi(text, 50e9)), ['0-1 50', '0-2 50']);
     const named = readRocmSmi(`GPU[0] : Card Series: AMD Instinct MI250X\n${text}`, 0);
-    assert.deepEqual([joined(named), named.notes], [['0-1 50', '0-2 50'], []]);
+    assert.deepEqual(joined(named), ['0-1 50', '0-2 50']);
+    assert.match(named.notes?.join('\n') ?? '', /^the file has no bandwidths, .* one XGMI link.*$/);
   });
 
   it('have the number of links in the bandwidths of amd-smi', () => {

@@ -4,8 +4,8 @@ import { measuredTime } from '../../../../runtime/plugins/metrics/measured-time.
 const log = 'size (B),time (us),ranks\n1024,10,8\n4096,40,8\n1048576,80,8\n';
 
 /** The value for a simulated message of `size` bytes. */
-const at = (size: number, time = 3e-6): number | null =>
-  measuredTime.measure({ file: log, of: 'allReduce', run: 0, ranks: 0 } as never, {
+const at = (size: number, time = 3e-6, file = log): number | null =>
+  measuredTime.measure({ file, of: 'allReduce', run: 0, ranks: 0 } as never, {
     sentence: 'allreduce',
     axes: {},
     metrics: { time, algBandwidth: size / time },
@@ -17,6 +17,11 @@ describe('measuredTime', () => {
       assert(Math.abs(at(1024, time)! - 1e-5) < 1e-15);
       assert(Math.abs(at(1048576, time)! - 8e-5) < 1e-15);
     }
+  });
+
+  it('is the median of the rows of a size', () => {
+    const cycles = log.replace('\n', '\n1024,30,8\n1024,9,8\n');
+    assert(Math.abs(at(1024, 3e-6, cycles)! - 1e-5) < 1e-15);
   });
 
   it('is interpolated on logarithmic scales', () => {

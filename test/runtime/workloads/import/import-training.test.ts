@@ -151,10 +151,21 @@ describe('import of scripts', () => {
     'a vision encoder': [`${RUN} --img-h 336 --patch-dim 14`, 'APPROXIMATION', '`--img-h`', /billion/],
     'numbers of experts by layer': [`${RUN} --num-experts 32 32 64`, 'APPROXIMATION', '`--num-experts`', /billion/],
     'state-space layers': [`${RUN} --spec megatron.core.models.mamba.specs stack`, 'cannot import'],
+    'dots in a message': [`echo "building the index ... please wait"\n${RUN} ${TP} 4`, ...FOUR],
+    'the nodes of srun': [`srun -N 4 --ntasks-per-node 8 python a.py ${SIZES} -N 2`, 'h100(nodes: 4)'],
+    'one task that starts the ranks of a node': [
+      `#SBATCH --nodes=4 --ntasks-per-node=1\ndeepspeed --hostfile hosts a.py ${SIZES}`,
+      'h100(nodes: 4) for',
+      'GPUs per node is not known',
+    ],
+    'fewer tasks than GPUs': [`#SBATCH --ntasks-per-node=4 --gres=gpu:8\nsrun a.py ${SIZES}`, '4 tasks for 8 GPUs'],
     'the optimizer': [`${RUN} --optimizer muon`, 'optimizer: muon', WARNS],
     '8-bit Adam': [`${RUN} --use-bnb-optimizer`, 'adam: int8', WARNS],
   };
   for (const [name, [script, ...expected]] of Object.entries(CASES)) it(name, () => check(imported(script), expected));
+
+  it('says that the name of another model is not used', () =>
+    check(importedWith({ modelName: 'llama3-70b' }, RUN), ['hidden: 2048', '`llama3-70b` is not used']));
 
   itLong('never throws on a script that is cut or spliced', () => {
     const script = Object.values(CASES)
@@ -246,6 +257,15 @@ describe('import of a measured step', () => {
     assert.equal(calibration(text), calibration(imported(log)));
   });
 
+  it('keeps the precision of a log if flags replace it', () => {
+    const text = imported(TITAN, 'NGPU=8 ./run_train.sh --training.seq_len 8192 --model.converters float8');
+    check(text, ['products: fp8']);
+    assert.equal(calibration(text), calibration(imported(TITAN)));
+  });
+
+  it('omits validation steps', () =>
+    check(imported(TITAN + 'validate step: 60  loss: 7.8  tps: 20,000\n'.repeat(9)), ['to 1.3312 s']));
+
   it('reads the last run with steps of a restarted job', () => {
     const log = megatronLog(16, 9, 4000) + megatronLog(32, 3, 2000) + megatronLog(64, 0, 0);
     check(imported(log), ['h100(nodes: 4) to 2 s', 'several runs']);
@@ -268,6 +288,11 @@ describe('import of DeepSpeed batches', () => {
 
   it('derives the micro-batch size', () =>
     check(importedWith({ nRanks: 8 }, JSON.stringify(BATCH)), ['microBatch: 4', /leaves the micro-batch/]));
+
+  it('says if the file leaves the precision open', () => {
+    check(imported(JSON.stringify(BATCH)), ['does not enable `bf16`']);
+    check(imported(JSON.stringify({ ...BATCH, bf16: { enabled: 'auto' } })), [/does not enable/]);
+  });
 
   it('derives the data-parallel size, and not the ranks', () => {
     const script = 'deepspeed --hostfile hosts a.py --tensor-model-parallel-size 2 --pipeline-model-parallel-size 2';
