@@ -10,29 +10,42 @@ const LOOKED_AT = 4000;
 
 /** B. Smaller messages are metrics, which a training may reduce only every few steps. */
 const MIN_GRADIENT = 1000;
+/** B. DDP's first bucket has at least 1 MiB, and the messages of an occasional evaluation are seldom as large. */
+const MIN_BUCKET = 1e6;
 export const MIN_REPETITIONS = 3;
 /** A longer period is preferred if it has at most this part of the mismatches. */
 const BETTER = 0.25;
 
-/**
- * One repetition of these message sizes; empty if the sequence does not repeat.
- *
- * The equal layers of a model repeat within a step. In `head a b a b ... a b embedding`, the period `a b` matches most
- * items, but only the whole step also matches the rest.
- */
+/** One repetition of these message sizes; empty if the sequence does not repeat. */
 export function repeatingPart(sequence: readonly number[]): readonly number[] {
   const items = sequence.slice(-LOOKED_AT);
-  const shortest = distanceIn(items, 1, 2, MAX_MISMATCHES);
-  if (shortest === undefined) return [];
+  const distance = distanceIn(items, 1, 2, MAX_MISMATCHES);
+  if (distance === undefined) return [];
+  const part = partOf(sequence, distance);
   const bySize = groupBy(items, (size) => size);
   const isGradient = (size: number): boolean =>
     size >= MIN_GRADIENT && (bySize.get(size)?.length ?? 0) >= MIN_REPETITIONS;
-  const [part, gradients] = [partOf(sequence, shortest), items.filter(isGradient)];
-  const inner = part.filter(isGradient).length;
-  const missed = inner > 0 ? mismatches(gradients, inner) : 0;
-  const outer = missed > 0 ? distanceIn(gradients, inner + 1, MIN_REPETITIONS, BETTER * missed) : undefined;
-  return outer === undefined ? part : partOf(sequence.filter(isGradient), outer);
+  // A loss that is reduced every five steps makes `part` five steps long, so the gradients decide. If they all have one
+  // size, only the metrics show the steps.
+  const gradients = items.filter(isGradient);
+  const period = periodOf(gradients) ?? 1;
+  const isStep = period === 1 || (hasAllBuckets(part, gradients) && part.filter(isGradient).length <= period);
+  return isStep ? part : partOf(sequence.filter(isGradient), period);
 }
+
+/**
+ * The equal layers of a model repeat within a step. In `head a b a b ... a b embedding`, the period `a b` matches most
+ * items, but only the whole step also matches the rest.
+ */
+function periodOf(gradients: readonly number[]): number | undefined {
+  const shortest = distanceIn(gradients, 1, 2, MAX_MISMATCHES);
+  if (shortest === undefined) return undefined;
+  if (hasAllBuckets(partOf(gradients, shortest), gradients)) return shortest;
+  return distanceIn(gradients, shortest + 1, MIN_REPETITIONS, BETTER * mismatches(gradients, shortest)) ?? shortest;
+}
+
+const hasAllBuckets = (part: readonly number[], gradients: readonly number[]): boolean =>
+  gradients.every((size) => size < MIN_BUCKET || part.includes(size));
 
 function partOf(sequence: readonly number[], distance: number): readonly number[] {
   // An exact repetition begins with the first item of a period; items before it do not belong to it.

@@ -18,7 +18,8 @@ proportion to their bytes.
 **Groups** If the log has several process groups, the one with the most reduced bytes is used. A warning names other groups and
 collectives that repeat, as with sharded parameters. A log without all-reduces is an error, and so is a log without repeated steps.
 
-**Steps** are found from the sizes alone. If all messages have the same size, each counts as a step.
+**Steps** are found from the sizes alone. A step is the shortest repetition that has every recurring message of 1 MB or more, so compare
+\`gradientSize\` with your model. If all messages have the same size, each counts as a step.
 
 **Validated** by sizes and order for a log with known steps and other messages between them.`,
   cites: [

@@ -1,6 +1,8 @@
 /** Which stored results get the warning that a later release has corrected them. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { createAnalyzer } from '../../../../language/analyze.ts';
+import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { correctedWarnings } from '../../../../runtime/report/notes/corrected-warnings.ts';
 import { planned } from '../../../held-out/project.ts';
 import { STRAGGLER, writeTraces } from '../../nccl/traces/write-traces.ts';
@@ -46,7 +48,12 @@ describe('the warning on corrected results', () => {
     const source =
       'experiment e { allreduce fromProfile("./trace.json") on switched(4, bandwidth: 1 GB/s) using ring }';
     for (const trace of [marked, marked.replaceAll('ProfilerStep', 'step')]) {
-      const [experiment] = await planBeside({ 'trace.json': trace }, source);
+      const analyze = createAnalyzer(
+        builtinCatalog,
+        async () => trace,
+        async () => Buffer.from(trace),
+      );
+      const [experiment] = (await analyze(source, 'file:///a.syncline')).planned!.plan.experiments;
       assert.equal(correctedWarnings('0.12.0', { experiment }).length, trace === marked ? 0 : 1);
     }
   });

@@ -77,6 +77,14 @@ describe('training seen by NCCL Inspector', () => {
     }
   });
 
+  it('has one step if metrics are reduced every few steps', () => {
+    const step = [8e6, 31e6, 26e6];
+    const log = logOf({ step, nSteps: 100, nRanks: 8, loss: 5 }, [0]);
+    assert.deepEqual(readInspectedTraining(log).step, step);
+    const evaluated = logOf({ step, nSteps: 100, nRanks: 8, loss: 20 }, [0]).replaceAll('bytes":4,', 'bytes":400000,');
+    assert.deepEqual(readInspectedTraining(evaluated).step, step);
+  });
+
   it('names the repeated collectives that its step omits', () => {
     const log = logOf({ step: [8e6], nSteps: 10, nRanks: 8, loss: 50 }, [0]);
     const shards = logOf({ step: [3e6], nSteps: 10, nRanks: 8, loss: 50 }, [0]).replaceAll('AllReduce', 'AllGather');
