@@ -86,8 +86,9 @@ export function importTraining(
   catalog: Catalog,
   options: ImportOptions = {},
 ): ImportedTraining {
-  const training = combine(readTogether(files), catalog, options);
-  const log = files.findLast(({ settings }) => settings.stepTime !== undefined);
+  const read = readTogether(files);
+  const training = combine(read, catalog, options);
+  const log = read.findLast(({ settings }) => settings.stepTime !== undefined);
   if (!log) return training;
   // For the measured step, options and other files only supply what the log leaves open.
   const { sizes, modelName = '', context = options.context, nRanks = options.nRanks } = log.settings;
@@ -95,7 +96,7 @@ export function importTraining(
   const models = files.filter(({ reader }) => reader.category === 'workload' && !hasModel);
   // A log with sizes lists all arguments of its framework.
   const others = files.filter(
-    (file) => file !== log && file.reader.category === 'program' && !(sizes && file.reader === log.reader),
+    (file) => file.text !== log.text && file.reader.category === 'program' && !(sizes && file.reader === log.reader),
   );
   const measured = combine(readTogether([...others, log, ...models]), catalog, {
     modelName: hasModel ? undefined : options.modelName,

@@ -263,6 +263,11 @@ describe('import of a measured step', () => {
     assert.equal(calibration(text), calibration(imported(TITAN)));
   });
 
+  it('takes the batch and the ranks of a log without its start from the flags', () => {
+    const flags = 'NGPU=8 ./run_train.sh --model.flavor 8B --training.seq_len 8192 --training.global_batch_size 8';
+    check(imported(flags, TITAN.slice(TITAN.indexOf('step: 10'))), ['h100(nodes: 1) to 1.3312 s', /lacks its first/]);
+  });
+
   it('omits validation steps', () =>
     check(imported(TITAN + 'validate step: 60  loss: 7.8  tps: 20,000\n'.repeat(9)), ['to 1.3312 s']));
 
