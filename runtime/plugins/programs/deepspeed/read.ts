@@ -36,12 +36,15 @@ export function readDeepspeed(text: string): TrainingSettings | undefined {
     notes.push(
       'The file disables half precision: matrix multiplications in fp32 are much slower than this plan assumes.',
     );
+  else if (!halves.some(Boolean))
+    notes.push('The file does not enable `bf16` or `fp16`: the plan assumes that the trainer does.');
   const devices = ['optimizer', 'param'].map((what) =>
     choice(`zero_optimization.offload_${what}.device`, ['cpu', 'nvme']),
   );
   const microBatch = number('train_micro_batch_size_per_gpu');
   const [batch, accumulation] = [number('train_batch_size'), number('gradient_accumulation_steps')];
-  if (microBatch === undefined) notes.push('The file leaves the micro-batch size to the trainer: the plan assumes 1.');
+  if (microBatch === undefined && !(batch && accumulation))
+    notes.push('The file leaves the micro-batch size to the trainer: the plan assumes 1.');
   if (batch === undefined && accumulation === undefined)
     notes.push('The file leaves the global batch size to the trainer: the plan assumes no gradient accumulation.');
   notes.push(
@@ -74,12 +77,12 @@ export function readDeepspeed(text: string): TrainingSettings | undefined {
             : 'optimizer'
           : undefined,
   });
-  const nRanks = batch && microBatch && accumulation ? batch / microBatch / accumulation : undefined;
+  const dataParallel = batch && microBatch && accumulation ? batch / microBatch / accumulation : undefined;
   return {
     division,
     defaults: { recompute: 'all' },
-    accumulation: batch === undefined ? (accumulation ?? 1) : undefined,
-    nRanks,
+    accumulation: batch === undefined ? (accumulation ?? 1) : accumulation,
+    dataParallel,
     notes,
   };
 }

@@ -68,6 +68,30 @@ describe('training seen by NCCL Inspector', () => {
     );
   });
 
+  it('has the whole step of a model with equal layers', () => {
+    for (const layer of [[25e6], [16e6, 18e6, 14e6]]) {
+      const step = [1e6, ...Array.from({ length: 32 }, () => layer).flat(), 130e6];
+      const training = readInspectedTraining(logOf({ step, nSteps: 10, nRanks: 8, loss: 3 }, [0]));
+      assert.deepEqual(training.step.toSorted(), step.toSorted());
+      assert.equal(training.omitted, undefined);
+    }
+  });
+
+  it('has one step if metrics are reduced every few steps', () => {
+    const step = [8e6, 31e6, 26e6];
+    const log = logOf({ step, nSteps: 100, nRanks: 8, loss: 5 }, [0]);
+    assert.deepEqual(readInspectedTraining(log).step, step);
+    const evaluated = logOf({ step, nSteps: 100, nRanks: 8, loss: 20 }, [0]).replaceAll('bytes":4,', 'bytes":400000,');
+    assert.deepEqual(readInspectedTraining(evaluated).step, step);
+  });
+
+  it('names the repeated collectives that its step omits', () => {
+    const log = logOf({ step: [8e6], nSteps: 10, nRanks: 8, loss: 50 }, [0]);
+    const shards = logOf({ step: [3e6], nSteps: 10, nRanks: 8, loss: 50 }, [0]).replaceAll('AllReduce', 'AllGather');
+    const { omitted } = readInspectedTraining(keepOfInspectorLog(`${log}\n${shards}`));
+    assert.deepEqual(omitted, { share: 24 / (24 + 8), collectives: ['`allGather` among 8 ranks'] });
+  });
+
   it('is read from a list of objects', () => {
     const log = logOf({ step: [1e6], nSteps: 12, nRanks: 8, loss: 50 }, [0]);
     const list = `[${log.replaceAll('\n', ',')}]`;
