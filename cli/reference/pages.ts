@@ -23,7 +23,7 @@ export function referencePages(catalog: Catalog, answers: ReadonlyMap<string, st
     const kind = kindOf(entry, catalog);
     if (kind && !isDescribed(kind)) continue;
     const text = kind ? kindPage(kind, answers.get(file)) : entry.markdown;
-    const page = kind?.family ? familyPage(kind.family.name, catalog, text) : `# ${entry.name}\n\n${text}`;
+    const page = kind?.family ? familyPage(kind.family.name, text) : `# ${entry.name}\n\n${text}`;
     const title = titleOfCategory(entry.category);
     const others = linkToCategory(`All ${title[0].toLowerCase()}${title.slice(1)}`, entry.category);
     pages.set(file, `${NOTE}\n\n${page}\n\n${others}\n`);

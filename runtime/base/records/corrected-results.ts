@@ -46,6 +46,28 @@ const timesOneSample = ({ kind, args: { accelerator, computeTime, gradient } }: 
   mayBe(computeTime, 0) &&
   isLiteral(gradient, 0);
 
+const hasBuiltIn = (kinds: readonly PlannedKind[], ...names: readonly string[]): boolean =>
+  kinds.some(({ kind, body }) => !body && names.includes(kind));
+
+/** Between two averages, their workers have different models. */
+const LOCAL_METHODS = ['localSgd', 'diloco', 'scaffold', 'sparseLoCo', 'gossipSgd', 'adPsgd'];
+
+/** The rows of these data sets take the classes in turn. */
+const CYCLIC_CLASSES: Readonly<Record<string, number>> = { digits: 10, iris: 3 };
+
+/** Whether workers that take the rows in turn can miss a class, because their number shares a factor with the classes. */
+function mayMissClasses(data: PlannedKind, { args: { count } }: PlannedKind): boolean {
+  const { classes } = data.args;
+  const nClasses = data.kind === 'blobs' && classes.op === 'literal' ? classes.value : CYCLIC_CLASSES[data.kind];
+  if (typeof nClasses !== 'number') return data.kind === 'blobs';
+  if (count?.op !== 'literal') return true;
+  const factors = Array.from({ length: nClasses - 1 }, (_, i) => i + 2);
+  return factors.some((factor) => nClasses % factor === 0 && Number(count.value) % factor === 0);
+}
+
+const isTableOfCables = ({ kind, body, label }: PlannedKind): boolean =>
+  !body && kind === 'fromFile' && /\.[ct]sv"/i.test(label);
+
 export const CORRECTIONS: readonly Correction[] = [
   {
     releases: ['0.11.0', '0.12.0'],
@@ -61,6 +83,43 @@ export const CORRECTIONS: readonly Correction[] = [
       ),
     affectsReport: (report) => report.searches !== undefined && hasMetric(report, 'diverged'),
     advice: 'a search could overwrite the training samples of its later trials, so run the search again.',
+  },
+  {
+    releases: ['0.1.0', '0.13.0'],
+    affects: ({ run, axes }, kinds) =>
+      isOperation('train', run) &&
+      Boolean(run.topology) &&
+      run.stop.form !== 'until' &&
+      axes.length > 0 &&
+      hasBuiltIn(kinds, ...LOCAL_METHODS),
+    affectsReport: ({ comparison, rows }) =>
+      comparison?.criteria[0].form === 'arrival' && rows.some(({ consensusError }) => Number(consensusError) > 0),
+    advice:
+      'a time to a loss could be read between two averages, which favours long periods and gossip; run it again before you quote one.',
+  },
+  {
+    releases: ['0.1.0', '0.13.0'],
+    affects: (_, kinds) =>
+      kinds.some(({ args }) => mayBe(args.split, 'dealt')) &&
+      kinds.some(
+        (data) =>
+          data.category === 'dataset' &&
+          kinds.some((workers) => workers.category === 'workers' && mayMissClasses(data, workers)),
+      ),
+    advice:
+      '`split: dealt` gave the workers different classes, although the manual called it IID; use `split: shuffled` for IID data.',
+  },
+  {
+    releases: ['0.1.0', '0.13.0'],
+    affects: (_, kinds) => hasBuiltIn(kinds, 'nccl', 'ncclCosts') && kinds.some(isTableOfCables),
+    advice: 'the costs of NCCL could take the hosts in a table of cables for the GPUs of servers; run it again.',
+  },
+  {
+    releases: ['0.1.0', '0.13.0'],
+    affects: (_, kinds) =>
+      hasBuiltIn(kinds, 'bidirectionalRing') && (hasBuiltIn(kinds, 'randomRegular') || kinds.some(isTableOfCables)),
+    advice:
+      '`bidirectionalRing` could miss a cycle through an irregular graph, and take up to twice as long; run it again.',
   },
   {
     releases: ['0.1.0', '0.13.0'],

@@ -14,20 +14,27 @@ const HALVED = 'workers(2, gradient: llama3_1b(precision: bf16), computeTime: 1 
 const TIMED = 'workers(2, accelerator: throughput(1 MFLOP/s))';
 const { version: CURRENT } = JSON.parse(readFileSync('package.json', 'utf8'));
 
+const ALL = ['0.9.0', '0.11.0', '0.12.0'];
+const RACE = 'across workers(2, computeTime: 1 s) on ring(2, bandwidth: 1 GB/s) using ring';
+const PERIODS = 'vary period = [1, 8]';
+
 const CASES: readonly (readonly [training: string, warned: readonly string[]])[] = [
   [`softmaxRegression(iris, batch: 8) ${SEARCH}`, ['0.11.0']],
+  [`quadratic([3]) with localSgd(0.1, period) ${RACE} for 16 steps\n${PERIODS}`, ALL],
+  [`quadratic([4]) with localSgd(0.1, period) ${RACE} until loss < 0.1 within 16 steps\n${PERIODS}`, []],
+  // Six workers that take ten cyclic classes in turn each get five of them; seven get all.
+  ['softmaxRegression(digits, split: dealt) with sgd(0.1) across workers(6) for 1 steps', ALL],
+  ['softmaxRegression(digits, split: dealt, batch: 8) with sgd(0.1) across workers(7) for 1 steps', []],
+  ['softmaxRegression(blobs(classes: 7), split: dealt) with sgd(0.1) across workers(7) for 1 steps', ALL],
   [`level ${SEARCH}`, ['0.11.0']],
   [`p ${SEARCH}\nvary p = [deepNetwork([4], iris, batch: 8)]`, ['0.11.0']],
   [`softmaxRegression(iris, batch: 0) ${SEARCH}`, []],
   [`quadratic([1, 4]) ${SEARCH}`, []],
   ['softmaxRegression(iris, batch: 8) with sgd(0.1) for 9 steps', []],
-  ['scaledEnergy(gaussianMixture) with sgd(0.1) for 9 steps', ['0.9.0', '0.11.0', '0.12.0']],
-  [`quadratic([1]) with sgd(0.1) across ${HALVED} for 1 steps`, ['0.9.0', '0.11.0', '0.12.0']],
+  ['scaledEnergy(gaussianMixture) with sgd(0.1) for 9 steps', ALL],
+  [`quadratic([1]) with sgd(0.1) across ${HALVED} for 1 steps`, ALL],
   [`quadratic([2]) with sgd(0.1) across ${HALVED.replace('bf16', 'fp32')} for 1 steps`, []],
-  [
-    `network(dense(4, 3), data: iris, batch: 8) with sgd(0.1) across ${TIMED} for 1 steps`,
-    ['0.9.0', '0.11.0', '0.12.0'],
-  ],
+  [`network(dense(4, 3), data: iris, batch: 8) with sgd(0.1) across ${TIMED} for 1 steps`, ALL],
   [`network(dense(4, 3), data: iris, batch: 1) with sgd(0.1) across ${TIMED} for 1 steps`, []],
 ];
 
@@ -71,6 +78,15 @@ describe('the warning on corrected results', () => {
     ] as const) {
       const [experiment] = await planBeside({}, `experiment e { allreduce 1 MB on ${network} using ${algorithm} }`);
       assert.equal(correctedWarnings('0.12.0', { experiment }).length > 0, isWarned, `${algorithm} on ${network}`);
+    }
+  });
+
+  it('is given for `nccl` and `bidirectionalRing` on a table of cables', async () => {
+    const files = { 'net.csv': 'from,to\na,b\nb,c\nc,a' };
+    for (const algorithm of ['nccl', 'bidirectionalRing', 'multitree']) {
+      const line = `allreduce 1 MB on fromFile("./net.csv", bandwidth: 1 GB/s) using ${algorithm}`;
+      const [experiment] = await planBeside(files, `experiment e { ${line} }`);
+      assert.equal(correctedWarnings('0.12.0', { experiment }).length, algorithm === 'multitree' ? 0 : 1, algorithm);
     }
   });
 });
