@@ -7,14 +7,16 @@ export const curveArea = defineMetric({
   doc: `The mean of the metric over the run, by the trapezoidal rule over the samples of \`measure trace\`: of two methods with the same final
 loss, the faster one has the smaller area. The result is exact if the metric is linear between samples.
 
-**No value** if the metric is not traced, has no value at one of the samples, or the run has no steps.
+**No value** if the metric is not traced, has no value at one of the samples, or the run diverged or has no steps.
 
 **Validated** on traces with a known integral.`,
   unit: '',
   params: { of: { kind: 'text', doc: 'The name of the traced metric, in quotes.', suggestions: ['"loss"'] } },
   examples: ['curveArea(of: "loss")'],
   needs: () => ['trace'],
-  measure: ({ of }, { trace }) => {
+  measure: ({ of }, { trace, metrics }) => {
+    // The trace of a diverged run lacks its worst steps.
+    if (metrics.diverged) return null;
     const values = (trace && Object.hasOwn(trace.values, of) && trace.values[of]) || [];
     const steps = trace?.steps ?? [];
     const length = steps.length > 0 ? steps[steps.length - 1] - steps[0] : 0;

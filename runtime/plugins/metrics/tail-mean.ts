@@ -7,7 +7,7 @@ export const tailMean = defineMetric({
   doc: `With noise, the metrics of a run still vary at its end. The mean of the last samples of \`measure trace\` has less noise than the last
 one, by the square root of their number if they are independent.
 
-**No value** if the metric is not traced, or has no value at one of these samples.
+**No value** if the run diverged, if the metric is not traced, or if it has no value at one of these samples.
 
 **Validated** on traces with a known mean.`,
   unit: '',
@@ -22,7 +22,9 @@ one, by the square root of their number if they are independent.
   },
   examples: ['tailMean(of: "loss", share: 50%)'],
   needs: () => ['trace'],
-  measure: ({ of, share }, { trace }) => {
+  measure: ({ of, share }, { trace, metrics }) => {
+    // The trace of a diverged run ends before the part that the mean should describe.
+    if (metrics.diverged) return null;
     const values = (trace && Object.hasOwn(trace.values, of) && trace.values[of]) || [];
     const tail = values.slice(-Math.max(1, Math.round(values.length * share)));
     if (tail.length === 0 || tail.some((value) => value === null)) return null;

@@ -160,6 +160,19 @@ optimizer steinImages(lr: positive, bandwidth: positive, group: group = trivial)
     },
   ],
   check: ({ kernel, group }) => checkIgnored(kernel, group),
+  checkOmitted({ kernel, group, images }, { problem }) {
+    // The densities that declare their symmetries are judged by metrics, and not by the moments of the particles.
+    const isEstimated = problem?.role === 'density' && problem.symmetries === undefined;
+    if (!isEstimated || images || kernel !== 'equivariant' || group.descriptor.size(group.values) === 1)
+      return undefined;
+    return {
+      names: ['images'],
+      code: 'optimizer/no-images',
+      message: `the sample consists of the particles and their copies under \`${group.label}\`, but the results leave out the copies`,
+      hint: 'add `images: true` for the means and the spread of the density, or `images: false` for the particles alone',
+      addArgument: { name: 'images', text: 'true' },
+    };
+  },
   unused: ({ group, bandwidth }) => [
     ...unusedIf(bandwidth > 0, ['wide'], '`bandwidth` replaces the median heuristic', 'remove one of them'),
     ...unusedIf(

@@ -1,5 +1,6 @@
 /**
- * Warns if even the best point predicts the test samples no better than a constant.
+ * Warns if even the best point predicts the test samples no better than a constant. If one class dominates, a constant
+ * has an accuracy that looks good, so a comparison of accuracies also names a rival that does not beat it.
  *
  * Classes go by accuracy, unless the experiment asks about `testLoss`. If the criterion is a mean over an axis, that
  * mean counts. A comparison by `testAccuracy` gets this caution after any number of steps, and others from 20 steps on.
@@ -12,22 +13,27 @@ import { completePoints, hasTrained, measuredTestMetrics } from '../held-out/hel
 import { meanTestValue, type TestMetric, testValueText } from '../held-out/test-metrics.ts';
 import { followedTarget } from '../question/question.ts';
 import { type FinishedPoint, ranked } from '../results/finished-points.ts';
-import { defineCaution } from './caution.ts';
+import { defineCaution, withPoint } from './caution.ts';
 
 /** A model with this fraction of the constant's error is hardly better. */
 const HARDLY_BETTER = 0.95;
+/** A lower accuracy needs no warning beside a better model. */
+const GOOD_LOOKING = 0.75;
 
 export const noBetterThanConstant = defineCaution({
   find,
-  word({ best, metric, over, hasRivals }) {
+  word({ best, metric, over, hasRivals, nAlike }, reported) {
     const { nSamples = 0, [metric]: constant = 0 } = best.runs[0].constant ?? {};
     const value = Number(meanTestValue(best, metric));
     const ofLoss = best.runs[0].constant?.testAccuracy === undefined ? 'the mean label' : 'the class frequencies';
     const guess = metric === 'testAccuracy' ? 'the most frequent class' : ofLoss;
-    const verdict = `${hasRivals ? 'Even the best point' : 'The model'} is ${best.value < 1 - 1e-9 ? 'hardly' : 'no'} better than a constant`;
+    const ofBest = hasRivals ? 'Even the best point' : 'The model';
+    const subject = nAlike > 0 ? `The model${withPoint(best, reported)}` : ofBest;
+    const verdict = `${subject} is ${best.value < 1 - 1e-9 ? 'hardly' : 'no'} better than a constant`;
+    const others = nAlike > 1 ? ` The same holds for ${counted(nAlike - 1, 'other point')}.` : '';
     return warningNote(
       'training/constant',
-      `${verdict}: its ${metric} on ${counted(nSamples, 'sample')} is ${testValueText(value)}${over.length > 0 ? ' on average' : ''}, and always predicting ${guess} gives ${rounded(constant)}.`,
+      `${verdict}: its ${metric} on ${counted(nSamples, 'sample')} is ${testValueText(value)}${over.length > 0 ? ' on average' : ''}, and always predicting ${guess} gives ${rounded(constant)}.${others}`,
       { metric, value, constant, nSamples, ...(over.length > 0 && { over: over.join(', ') }) },
     );
   },
@@ -53,10 +59,17 @@ function find(reported: Reported) {
   const isMean = hasOneConstant && criterion?.op === 'fold' && criterion.fn === 'mean';
   const over = isMean ? [criterion.over ?? []].flat() : [];
   const candidates = over.length > 0 ? pooled(points, over) : points;
-  const [best] = metrics.includes(metric) ? ranked(candidates, (point) => relativeError(point, metric)) : [];
+  const ranking = metrics.includes(metric) ? ranked(candidates, (point) => relativeError(point, metric)) : [];
+  const [best] = ranking;
   const hasRivals = candidates.length > 1 || reported.points.length < tried.length;
-  return best?.value >= HARDLY_BETTER ? { best, metric, over, hasRivals } : undefined;
+  if (best?.value >= HARDLY_BETTER) return { best, metric, over, hasRivals, nAlike: 0 };
+  const alike = comparesAccuracy && over.length === 0 ? ranking.filter(onlyLooksGood) : [];
+  return alike.length > 0 ? { best: alike[0], metric, over, hasRivals, nAlike: alike.length } : undefined;
 }
+
+/** `value` is the error relative to the constant. */
+const onlyLooksGood = (point: FinishedPoint & { readonly value: number }): boolean =>
+  point.value >= HARDLY_BETTER && Number(meanTestValue(point, 'testAccuracy')) >= GOOD_LOOKING;
 
 /** Joins the runs of points that differ only in the axes `over`. */
 function pooled(points: readonly FinishedPoint[], over: readonly string[]): readonly FinishedPoint[] {

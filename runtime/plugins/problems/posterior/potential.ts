@@ -16,6 +16,8 @@ export interface Potential extends Pick<Problem, 'start' | 'gradient'> {
   readonly inner: Problem;
   /** Number of training samples; `undefined` without data. */
   readonly nSamples: number | undefined;
+  /** Whether the problem states that its loss is the sum over the samples, and not their mean. */
+  readonly isSummed: boolean;
   /** A start of the inner problem. */
   readonly center: Float64Array;
   /** The unscaled loss on all samples. */
@@ -35,7 +37,8 @@ export function createPotential({ problem, prior, scale, spread }: PosteriorValu
   const center = new Float64Array(inner.dimension);
   inner.start(center, createStream(0, 0, 'start'));
   const nSamples = inner.local?.samples?.().rows.length ?? inner.data?.nSamples ?? facts.nSamples;
-  const factor = scale || (nSamples ?? 1);
+  const isSummed = values.reduction === 'sum' && descriptor.params.reduction?.kind === 'choice';
+  const factor = scale || (isSummed ? 1 : (nSamples ?? 1));
   const precision = prior > 0 ? prior ** -2 : 0;
   const metrics = [...descriptor.metrics, ...(facts.metrics ?? [])];
   const measured = new Float64Array(metrics.length);
@@ -54,6 +57,7 @@ export function createPotential({ problem, prior, scale, spread }: PosteriorValu
   return {
     inner,
     nSamples,
+    isSummed,
     center,
     loss,
     value: (x) => factor * loss(x) + priorTerm(x),

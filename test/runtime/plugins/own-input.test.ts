@@ -1,0 +1,193 @@
+/** The published methods on inputs for which a default or a convention is wrong. */
+import assert from 'node:assert/strict';
+import type { Note } from '../../../runtime/api/note.ts';
+import { expectIssues } from '../../language/marks.ts';
+import { itLong } from '../../size.ts';
+import { withTables } from './with-tables.ts';
+
+const table = (header: string, nRows: number, row: (i: number) => readonly (number | string)[]): string =>
+  [header, ...Array.from({ length: nRows }, (_, i) => row(i).join())].join('\n');
+
+const withFrauds = (count: number): string =>
+  table('telling,useless,class', 100, (i) => (i < count ? [3, i % 2, 'fraud'] : [0, i % 2, 'ok']));
+
+const { issuesOf, reportOf, runsOf } = withTables({
+  // The best fit is 0.5 a, and all residuals are 10 or -10.
+  'noisy.csv': 'a,y\n1,10.5\n1,-9.5\n-1,9.5\n-1,-10.5',
+  'graph.csv': 'from,to\nc,b\nb,a',
+  'wide.csv': table('a,b,class', 20, (i) => [i % 2 ? 5 : -5, i % 4 < 2 ? 5 : -5, i < 10 ? 'x' : 'y']),
+  'tiny.csv': table('a,class', 20, (i) => [i % 2 ? 0.05 : -0.05, i < 10 ? 'x' : 'y']),
+  'middle.csv': table('a,class', 50, (i) => [i, i < 5 ? 'high' : i < 45 ? 'low' : 'medium']),
+  'rare.csv': withFrauds(10),
+  'even.csv': withFrauds(50),
+});
+
+const codesOf = async (text: string): Promise<readonly string[]> => (await issuesOf(text)).map(({ code }) => code);
+
+async function noteOf(code: string, line: string, declarations = ''): Promise<Note | undefined> {
+  const [run] = await runsOf(`${declarations}\nexperiment e { train ${line} }`);
+  return run.structuredNotes?.find((note) => note.code === code);
+}
+
+describe('metrics of a trace', () => {
+  itLong('have no value for a diverged run', async () => {
+    const [stable, diverged] = await runsOf(`experiment e {
+      train principalComponent(iris) with sgd(lr) for 100 steps
+      vary lr = [0.001, 10]
+      measure trace(every: 1)
+      measure tailMean(of: "error")
+      measure curveArea(of: "error")
+    }`);
+    assert.equal(diverged.metrics.diverged, 1);
+    for (const name of ['tailMean', 'curveArea']) {
+      assert.equal(typeof stable.metrics[name], 'number');
+      assert.equal(diverged.metrics[name], null);
+    }
+  });
+});
+
+describe('`svgd` with a group', () => {
+  it('warns if the estimates leave out the copies', () =>
+    expectIssues(`
+      experiment e { train posterior(quadratic([1, 1])) with svgd(0.1, group: cyclic(2)) for 3 steps }
+                                                             ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning optimizer/no-images
+    `));
+
+  it('is quiet if `images` is written, or on a built-in density', async () => {
+    for (const line of [
+      'posterior(quadratic([1, 1])) with svgd(0.1, group: cyclic(2), images: false)',
+      'posterior(quadratic([1, 1])) with svgd(0.1, group: trivial)',
+      'gaussianMixture with svgd(0.1, group: cyclic(2))',
+    ])
+      assert.deepEqual(await codesOf(`experiment e { train ${line} for 3 steps }`), [], line);
+  });
+});
+
+describe('the posterior of a regression', () => {
+  const DATA = 'fromCsv("./noisy.csv", judged: 0)';
+  const noiseNoteOf = (loss: string): Promise<Note | undefined> =>
+    noteOf(
+      'posterior/noise',
+      `posterior(mine(${DATA}), spread: 0.1) with svgd(0.001, 4) for 5 steps`,
+      `problem mine(data: dataset) {
+        state w = [0.5, 0]
+        let r = features(data, batch: 0) @ vector([w[0]]) - labels(data, batch: 0)
+        loss = ${loss}
+      }`,
+    );
+
+  itLong('suggests the scale of a written squared error', async () => {
+    // The negative log-likelihood is the sum of r^2 / (2 * 100) over the four samples.
+    assert.match((await noiseNoteOf('mean(r ^ 2) / 2'))?.text ?? '', /variance of 1, .* `scale: 0.04`/);
+    assert.match((await noiseNoteOf('mean(r ^ 2)'))?.text ?? '', /variance of 0.5, .* `scale: 0.02`/);
+  });
+
+  itLong('accepts a stated or learned noise level', async () => {
+    assert.equal(await noiseNoteOf('mean(r ^ 2) / (2 * 9)'), undefined);
+    assert.equal(await noiseNoteOf('mean(r ^ 2) / (2 * exp(2 * w[1])) + w[1]'), undefined);
+  });
+
+  itLong('is the same for a summed and a mean loss', async () => {
+    const [mean, sum] = await runsOf(`experiment e {
+      train posterior(twoLayerNetwork(${DATA}, hidden: 2, intercept: true, reduction: form)) with svgd(0.001, 4) for 5 steps
+      vary form = [mean, sum]
+    }`);
+    assert.ok(Math.abs(Number(sum.metrics.logDensity) / Number(mean.metrics.logDensity) - 1) < 1e-12);
+    const [ofMean, ofSum] = [mean, sum].map(({ notes }) => notes?.find((note) => note.includes('squared residual')));
+    assert.ok(ofMean && ofSum);
+    assert.equal(ofSum.split(';')[0], ofMean.split(';')[0]);
+  });
+
+  itLong('does not measure the residuals between two modes', async () => {
+    // The slope 0.5 is the product of two weights, whose signs can both be reversed. The best residuals are 1 and -1.
+    const { runsOf } = withTables({
+      't.csv': table('a,y', 40, (i) => [i % 2 ? 1 : -1, (i % 2 ? 3 : -3) + (i % 4 < 2 ? 1 : -1)]),
+    });
+    const problem = 'twoLayerNetwork(fromCsv("./t.csv", judged: 0, labels: real), hidden: 1, activation: linear)';
+    const [run] = await runsOf(
+      `experiment e { train posterior(${problem}, prior: 3) with svgd(0.01, 10) for 400 steps }`,
+    );
+    assert.ok(Math.abs(Number(run.moments?.weights[0].mean)) < Number(run.moments?.weights[0].deviation));
+    assert.doesNotMatch(String(run.notes), /squared residual/);
+  });
+});
+
+describe('`edgeRates` on an imported graph', () => {
+  const lineOf = (rates: string, graph: string): string =>
+    `consensus with randomizedGossip(edgeRates: ${rates}) on ${graph} for 3 steps`;
+  const FILE = 'fromFile("./graph.csv", bandwidth: 1 GB/s)';
+
+  itLong('names the edge of each rate', async () => {
+    assert.match((await noteOf('gossip/edge-order', lineOf('[1, 9]', FILE)))?.text ?? '', /1 for a – b, 9 for b – c$/);
+    assert.equal(await noteOf('gossip/edge-order', lineOf('[1, 1]', FILE)), undefined);
+    assert.equal(await noteOf('gossip/edge-order', lineOf('[1, 9]', 'line(3, 1 GB/s)')), undefined);
+  });
+});
+
+describe('the default `gamma` of `kernelFeatures`', () => {
+  const issuesWith = (source: string, more = '') =>
+    issuesOf(`experiment e { train softmaxRegression(kernelFeatures(${source}, 8${more})) with sgd(1) for 3 steps }`);
+  const raw = (file: string): string => `fromCsv("./${file}.csv", standardized: false, judged: 0)`;
+
+  it('is marked on a scale that it does not suit', () =>
+    expectIssues(`
+      let data = kernelFeatures(blobs(separation: 100), 8)
+                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning dataset/kernel-width
+      experiment e { train softmaxRegression(data) with sgd(1) for 3 steps }
+    `));
+
+  it('proposes one over the total variance', async () => {
+    assert.match((await issuesWith(raw('wide')))[0].hint ?? '', /`gamma: 0.02`/);
+    assert.match((await issuesWith(raw('tiny')))[0].hint ?? '', /`gamma: 400`/);
+  });
+
+  it('is quiet on standardized features, or if `gamma` is written', async () => {
+    assert.deepEqual(await issuesWith('fromCsv("./wide.csv")'), []);
+    assert.deepEqual(await issuesWith(raw('wide'), ', gamma: 0.5'), []);
+  });
+});
+
+describe('an attack', () => {
+  const lineOf = (data: string, count: number, corrupted: string): string =>
+    `softmaxRegression(${data}) with bgmd(0.1, memory: own) across workers(${count}, corrupted: ${corrupted}, attack: labelFlip) for 1 steps`;
+
+  itLong('states a rounded number of attackers', async () => {
+    assert.match((await noteOf('attack/rounded', lineOf('iris', 8, '20%')))?.text ?? '', /12.5 %: 1 of 8 workers$/);
+    assert.equal(await noteOf('attack/rounded', lineOf('iris', 3, '34%')), undefined);
+  });
+
+  itLong('warns if it keeps most labels', async () => {
+    const note = await noteOf('attack/kept-labels', lineOf('fromCsv("./middle.csv")', 5, '20%'));
+    assert.equal(note?.data?.kept, 0.8);
+    assert.equal(await noteOf('attack/kept-labels', lineOf('iris', 5, '20%')), undefined);
+  });
+});
+
+describe('a rival that predicts only the largest class', () => {
+  const answerOn = async (file: string): Promise<string> =>
+    JSON.stringify(
+      await reportOf(`experiment e {
+        train softmaxRegression(fromCsv("./${file}.csv", features: [column])) with sgd(1) for 100 steps
+        vary column = ["telling", "useless"]
+        maximize testAccuracy
+      }`),
+    );
+
+  itLong('is named if its accuracy looks good', async () => {
+    assert.match(await answerOn('rare'), /The model with `useless` is no better than a constant.* gives 0.9\./);
+    assert.doesNotMatch(await answerOn('even'), /better than a constant/);
+  });
+});
+
+describe('the bounds of `continuizedNesterov`', () => {
+  const codesWith = (metric: string, batch: number): Promise<readonly string[]> =>
+    codesOf(`experiment e {
+      train softmaxRegression(iris, regularization: 0.1, batch: ${batch}) with continuizedNesterov for 3 steps
+      expect ${metric} < 1
+    }`);
+
+  it('are not reported as missing if the run computes the smoothness', async () => {
+    assert.deepEqual(await codesWith('rate', 0), []);
+    assert.deepEqual(await codesWith('noiseFloor', 4), ['metric/no-value']);
+  });
+});
