@@ -114,4 +114,12 @@ export const CORRECTIONS: readonly Correction[] = [
         kinds.some(({ kind, body }) => !body && kind === 'direct')),
     advice: 'with `nodesPerUnit`, messages between rails loaded the NICs unevenly, and took too long; run it again.',
   },
+  {
+    releases: ['0.10.0', '0.13.0'],
+    affects: (_, kinds) =>
+      kinds.some(({ kind, body, args }) => !body && kind === 'posterior' && mayBe(args.scale, 0)) &&
+      kinds.some(({ kind, body, args }) => !body && kind === 'twoLayerNetwork' && mayBe(args.reduction, 'sum')),
+    advice:
+      '`posterior` multiplied a loss with `reduction: sum` by the number of samples again, so it was too narrow; run it again.',
+  },
 ];

@@ -7,19 +7,25 @@ const NOTE =
   'all workers equally, so a converged run is not at their minimum; give the problem `objective: workers`, or write ' +
   '`average(v, weight: localSamples)` (`objective: samples` hides this note)';
 
+const WITHOUT_OBJECTIVE =
+  'the workers have unequal numbers of samples: the metrics weight all samples equally, but a plain average weights ' +
+  'all workers equally, so a converged run is not at their solution; write `average(v, weight: localSamples)`';
+
 /** `metrics`: those that the run measures. */
 export function notesOnUnequalWorkers(
   { problem: kind, optimizer }: TrainingParts,
-  { problem, nWorkers }: Training,
+  { problem, facts, nWorkers }: Training,
   metrics: readonly { readonly name: string }[],
 ): readonly string[] {
   const { descriptor, values } = innermostProblem(kind);
   const count = problem.local?.count;
-  if (!count || !descriptor.params.objective?.isAdded || values.objective !== undefined) return [];
+  const hasObjective = descriptor.params.objective?.isAdded === true;
+  // An eigenvector of the data has no loss, and so no `objective`, but depends on the weights of the samples too.
+  if (!count || (hasObjective ? values.objective !== undefined : facts.role !== 'eigenvector')) return [];
   if (optimizer.descriptor.facts(optimizer.values).weightsSamples) return [];
   const counts = Float64Array.from({ length: nWorkers }, (_, worker) => count(worker)).sort();
   // The remainder of an even split only shows in metrics that converge to 0.
   const isSensitive = metrics.some(({ name }) => name === 'gradientNorm' || name === 'suboptimality');
   const tolerated = isSensitive || counts[0] < 5 ? 0 : 1;
-  return counts[nWorkers - 1] - counts[0] > tolerated ? [NOTE] : [];
+  return counts[nWorkers - 1] - counts[0] > tolerated ? [hasObjective ? NOTE : WITHOUT_OBJECTIVE] : [];
 }

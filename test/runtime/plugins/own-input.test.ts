@@ -14,6 +14,7 @@ const withFrauds = (count: number): string =>
 const { issuesOf, reportOf, runsOf } = withTables({
   // The best fit is 0.5 a, and all residuals are 10 or -10.
   'noisy.csv': 'a,y\n1,10.5\n1,-9.5\n-1,9.5\n-1,-10.5',
+  'sites.csv': table('a,b,site', 12, (i) => [i % 3, i % 2, i < 10 ? 'large' : 'small']),
   'graph.csv': 'from,to\nc,b\nb,a',
   'wide.csv': table('a,b,class', 20, (i) => [i % 2 ? 5 : -5, i % 4 < 2 ? 5 : -5, i < 10 ? 'x' : 'y']),
   'tiny.csv': table('a,class', 20, (i) => [i % 2 ? 0.05 : -0.05, i < 10 ? 'x' : 'y']),
@@ -65,9 +66,9 @@ describe('`svgd` with a group', () => {
 
 describe('the posterior of a regression', () => {
   const DATA = 'fromCsv("./noisy.csv", judged: 0)';
-  const noiseNoteOf = (loss: string): Promise<Note | undefined> =>
+  const noiseNoteOf = (loss: string, code = 'posterior/noise'): Promise<Note | undefined> =>
     noteOf(
-      'posterior/noise',
+      code,
       `posterior(mine(${DATA}), spread: 0.1) with svgd(0.001, 4) for 5 steps`,
       `problem mine(data: dataset) {
         state w = [0.5, 0]
@@ -85,6 +86,15 @@ describe('the posterior of a regression', () => {
   itLong('accepts a stated or learned noise level', async () => {
     assert.equal(await noiseNoteOf('mean(r ^ 2) / (2 * 9)'), undefined);
     assert.equal(await noiseNoteOf('mean(r ^ 2) / (2 * exp(2 * w[1])) + w[1]'), undefined);
+  });
+
+  itLong('warns of a written sum, but not of a mean with a prior per sample', async () => {
+    const noteOn = (loss: string) => noiseNoteOf(loss, 'posterior/summed-loss');
+    assert.match(
+      (await noteOn('sum(r ^ 2) / 200 + sum(w ^ 2)'))?.text ?? '',
+      /about 2 times too small; add `scale: 1`/,
+    );
+    assert.equal(await noteOn('mean(r ^ 2) / 200 + sum(w ^ 2) / length(r)'), undefined);
   });
 
   itLong('is the same for a summed and a mean loss', async () => {
@@ -189,5 +199,38 @@ describe('the bounds of `continuizedNesterov`', () => {
   it('are not reported as missing if the run computes the smoothness', async () => {
     assert.deepEqual(await codesWith('rate', 0), []);
     assert.deepEqual(await codesWith('noiseFloor', 4), ['metric/no-value']);
+  });
+});
+
+describe('a game with noise', () => {
+  const noteFrom = (start: number): Promise<Note | undefined> =>
+    noteOf(
+      'training/noisy-gradient-norm',
+      'game with dadam3(1e-9) on ring(4, 1 GB/s) for 1 steps',
+      `problem game {
+        state u = zeros(8) + ${start}
+        state v = zeros(8) maximizes
+        loss = sum((u - normal(8)) * v + (u ^ 2 - v ^ 2) / 2)
+      }`,
+    );
+
+  itLong('states the error of its gradient norm near the equilibrium', async () => {
+    // Eight coordinates with unit noise, averaged over 32 draws on each of four workers.
+    const expected = Math.sqrt(8 / 128);
+    const error = Number((await noteFrom(0))?.data?.error);
+    assert.ok(Math.abs(error / expected - 1) < 0.5, String(error));
+    assert.equal(await noteFrom(1), undefined);
+  });
+});
+
+describe('a principal component across workers', () => {
+  itLong('notes unequal numbers of samples', async () => {
+    const notesWith = async (split: string): Promise<string> => {
+      const problem = `principalComponent(fromCsv("./sites.csv", labels: none, judged: 0, client: "site"), split: ${split})`;
+      const [run] = await runsOf(`experiment e { train ${problem} with sgd(0.01) across workers(2) for 1 steps }`);
+      return String(run.notes);
+    };
+    assert.match(await notesWith('byClient'), /unequal numbers of samples/);
+    assert.doesNotMatch(await notesWith('shuffled'), /unequal numbers of samples/);
   });
 });

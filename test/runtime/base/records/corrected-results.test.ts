@@ -40,6 +40,18 @@ describe('the warning on corrected results', () => {
     });
   }
 
+  it('is given for a posterior of a summed loss without a `scale`', async () => {
+    for (const [reduction, more, isWarned] of [
+      ['sum', '', true],
+      ['sum', ', scale: 1', false],
+      ['mean', '', false],
+    ] as const) {
+      const problem = `posterior(twoLayerNetwork(iris, reduction: ${reduction})${more})`;
+      const [experiment] = await planBeside({}, `experiment e { train ${problem} with svgd(0.1) for 1 steps }`);
+      assert.equal(correctedWarnings('0.12.0', { experiment }).length > 0, isWarned, problem);
+    }
+  });
+
   it('is given for `nccl` below one spine, for `bruck` on a switch, and for `direct` on units', async () => {
     for (const [network, algorithm, isWarned] of [
       ['leafSpine(2, 4, 1, bandwidth: 1 GB/s)', 'nccl', true],
