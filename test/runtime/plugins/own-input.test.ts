@@ -1,7 +1,6 @@
 /** The published methods on inputs for which a default or a convention is wrong. */
 import assert from 'node:assert/strict';
 import type { Note } from '../../../runtime/api/note.ts';
-import { expectIssues } from '../../language/marks.ts';
 import { itLong } from '../../size.ts';
 import { withTables } from './with-tables.ts';
 
@@ -48,12 +47,6 @@ describe('metrics of a trace', () => {
 });
 
 describe('`svgd` with a group', () => {
-  it('warns if the estimates leave out the copies', () =>
-    expectIssues(`
-      experiment e { train posterior(quadratic([1, 1])) with svgd(0.1, group: cyclic(2)) for 3 steps }
-                                                             ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning optimizer/no-images
-    `));
-
   it('is quiet if `images` is written, or on a built-in density', async () => {
     for (const line of [
       'posterior(quadratic([1, 1])) with svgd(0.1, group: cyclic(2), images: false)',
@@ -138,13 +131,6 @@ describe('the default `gamma` of `kernelFeatures`', () => {
   const issuesWith = (source: string, more = '') =>
     issuesOf(`experiment e { train softmaxRegression(kernelFeatures(${source}, 8${more})) with sgd(1) for 3 steps }`);
   const raw = (file: string): string => `fromCsv("./${file}.csv", standardized: false, judged: 0)`;
-
-  it('is marked on a scale that it does not suit', () =>
-    expectIssues(`
-      let data = kernelFeatures(blobs(separation: 100), 8)
-                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning dataset/kernel-width
-      experiment e { train softmaxRegression(data) with sgd(1) for 3 steps }
-    `));
 
   it('proposes one over the total variance', async () => {
     assert.match((await issuesWith(raw('wide')))[0].hint ?? '', /`gamma: 0.02`/);

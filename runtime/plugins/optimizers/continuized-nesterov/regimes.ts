@@ -47,10 +47,6 @@ const isComputedLater = (facts: ProblemFacts, { regime, smoothness }: Settings):
 export const factsInRun = (facts: ProblemFacts, problem: Problem, settings: Settings): ProblemFacts =>
   isComputedLater(facts, settings) ? { ...facts, smoothness: problem.smoothness?.() } : facts;
 
-/** Before a run, a smoothness that it will compute is NaN. The bounds that need it are then not taken for missing. */
-export const factsOfBounds = (facts: ProblemFacts, settings: Settings): ProblemFacts =>
-  facts.computesSmoothness && isComputedLater(facts, settings) ? { ...facts, smoothness: Number.NaN } : facts;
-
 /** `null` if a constant is missing. */
 export function gainsOf({ smoothness: L, strongConvexity: mu, condition: k }: Constants, regime: Regime): Gains | null {
   if (L === undefined) return null;

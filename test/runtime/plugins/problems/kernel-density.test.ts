@@ -89,7 +89,7 @@ describe('kernelDensity', () => {
     ]) {
       const texts = [
         training(`energyNetwork(${density}, group: ${group})`),
-        training(density, `svgd(0.1, group: ${group}) for 1 steps`),
+        training(density, `svgd(0.1, group: ${group}, images: true) for 1 steps`),
       ];
       for (const text of texts)
         assert.deepEqual(

@@ -168,7 +168,7 @@ describe('posterior', () => {
       it(`${isSymmetry ? 'accepts' : 'reports'} ${group} for ${loss}`, async () => {
         const issues = await issuesOfTraining(
           written(loss),
-          `train posterior(mine) with svgd(0.1, group: ${group}) for 9 steps`,
+          `train posterior(mine) with svgd(0.1, group: ${group}, images: true) for 9 steps`,
         );
         assert.equal(issues.length, isSymmetry ? 0 : 1);
         for (const issue of issues) assert.match(issue, /^optimizer\/group: .* is not a symmetry/);
