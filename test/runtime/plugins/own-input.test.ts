@@ -189,7 +189,7 @@ describe('the bounds of `continuizedNesterov`', () => {
 });
 
 describe('a game with noise', () => {
-  const noteFrom = (start: number): Promise<Note | undefined> =>
+  const noteFrom = (start: number, more = ''): Promise<Note | undefined> =>
     noteOf(
       'training/noisy-gradient-norm',
       'game with dadam3(1e-9) on ring(4, 1 GB/s) for 1 steps',
@@ -197,6 +197,7 @@ describe('a game with noise', () => {
         state u = zeros(8) + ${start}
         state v = zeros(8) maximizes
         loss = sum((u - normal(8)) * v + (u ^ 2 - v ^ 2) / 2)
+        ${more}
       }`,
     );
 
@@ -206,6 +207,7 @@ describe('a game with noise', () => {
     const error = Number((await noteFrom(0))?.data?.error);
     assert.ok(Math.abs(error / expected - 1) < 0.5, String(error));
     assert.equal(await noteFrom(1), undefined);
+    assert.equal(await noteFrom(0, 'measure distance = norm(u)'), undefined);
   });
 });
 
