@@ -12,7 +12,7 @@ import { examplesOf } from '../scripts/site/examples-of-page.ts';
 import { texOf, withFormulas } from '../scripts/site/formulas.ts';
 import { deadLinksOf, pagesIn } from '../scripts/site/markdown.ts';
 import { analyzedInManual } from './examples/analyzed-example.ts';
-import { itLong, sample } from './size.ts';
+import { sample } from './size.ts';
 import { readRows } from './validation/page.ts';
 
 /** The READMEs that the architecture links to. */
@@ -88,7 +88,7 @@ describe('the site', () => {
     );
   });
 
-  itLong('has a page or a heading for each entry of the reference', () => {
+  it('has a page or a heading for each entry of the reference', () => {
     for (const entry of entriesOf(builtinCatalog)) {
       const [page, anchor] = referencePathOf(entry).split('#');
       const headings = readFileSync(`docs/reference/${page}`, 'utf8').toLowerCase().replaceAll(' ', '-');

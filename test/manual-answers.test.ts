@@ -9,7 +9,6 @@ import { examplesOf } from '../scripts/site/examples-of-page.ts';
 import { pagesIn, piecesOf } from '../scripts/site/markdown.ts';
 import { assertClaims, assertRuns } from './examples/assert-claims.ts';
 import { plannedFile } from './examples/planned-file.ts';
-import { itLong } from './size.ts';
 
 /** The examples of the written reference show one rule each, so they need no claim. */
 const writtenReference = pagesIn('docs/reference').filter(
@@ -39,7 +38,7 @@ describe('the answers of the manual', () => {
   it('are found', () => assert.ok(quotations.length > 0));
 
   for (const { page, text, quoted } of quotations) {
-    itLong(`${page}: ${quoted}`, async () => {
+    it(`${page}: ${quoted}`, async () => {
       const run = writtenReference.includes(page) ? assertRuns : assertClaims;
       const [{ answer }] = await reportsOf(text, run);
       assert.equal(answer?.text.slice(0, quoted.length), quoted);
@@ -51,7 +50,7 @@ describe('the claims of the written reference', () => {
   for (const page of writtenReference) {
     for (const { text } of examplesOf(readFileSync(page, 'utf8'))) {
       if (!/^ *expect /m.test(text) || quotations.some((quotation) => quotation.text === text)) continue;
-      itLong(`${page}: ${/^experiment \w+/m.exec(text)?.[0]}`, async () => {
+      it(`${page}: ${/^experiment \w+/m.exec(text)?.[0]}`, async () => {
         assertClaims(await plannedFile(text), builtinCatalog);
       });
     }
@@ -64,7 +63,7 @@ const DRAWS_ALIKE = process.versions.node.startsWith('20.') && process.arch === 
 describe('the charts of guides and tutorials', () => {
   for (const page of illustratedPages()) {
     for (const { text } of illustratedExamples(page)) {
-      itLong(`${page}: ${/^experiment \w+/m.exec(text)?.[0]}`, async () => {
+      it(`${page}: ${/^experiment \w+/m.exec(text)?.[0]}`, async () => {
         for (const { name, svg, link } of chartFilesOf(page, text, await reportsOf(text, assertRuns))) {
           const stored = readFileSync(`${CHARTS_FOLDER}/${name}`, 'utf8');
           assert.ok(readFileSync(page, 'utf8').includes(link), `run \`npm run docs\` to link ${name}`);

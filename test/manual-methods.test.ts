@@ -6,7 +6,6 @@ import { examplesOf, partsOf } from '../scripts/site/examples-of-page.ts';
 import { pagesIn, piecesOf, synclineOf } from '../scripts/site/markdown.ts';
 import { assertClaims } from './examples/assert-claims.ts';
 import { plannedFile } from './examples/planned-file.ts';
-import { itLong } from './size.ts';
 
 /** The first and last statement that take away the effect of a body. */
 const DISABLING: Readonly<Record<string, readonly [string, string]>> = {
@@ -38,7 +37,7 @@ describe('the methods of the manual', () => {
     for (const declaration of piecesOf(markdown).flatMap((piece) => partsOf(synclineOf(piece) ?? ''))) {
       const [head, category, name] = DECLARATION.exec(declaration) ?? [];
       if (!head) continue;
-      itLong(`${page}: \`${name}\` learns`, async () => {
+      it(`${page}: \`${name}\` learns`, async () => {
         const use = USES[`${page.split('/').at(-1)} ${name}`];
         const text = use
           ? `${declaration}\nexperiment e {\ntrain quadratic([1, 4]) with ${use} for 400 steps\nexpect loss < 1e-3\n}`

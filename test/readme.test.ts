@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { ExperimentReport } from '../runtime/api/report.ts';
 import { inFolder } from './cli/call-cli.ts';
-import { itLong } from './size.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 
@@ -13,16 +12,15 @@ const blocksOf = (page: string, language: string): readonly string[] =>
 describe('the README', () => {
   const files = { 'readme.syncline': blocksOf(readme, 'syncline').join('\n') };
 
-  itLong('has blocks that work as one file, without a warning', () =>
+  it('has blocks that work as one file, without a warning', () =>
     inFolder(files, async ({ call }) => {
       const { code, stdout, stderr } = await call(['test', 'readme.syncline']);
       assert.equal(code, 0, stdout + stderr);
       assert.doesNotMatch(stdout + stderr, /warning/);
-    }),
-  );
+    }));
 
   for (const [file, rival] of Object.entries({ 'README.md': '0', 'docs/tutorial/study.md': '2' })) {
-    itLong(`has the answer and the explanation that the study of ${file} gives`, () => {
+    it(`has the answer and the explanation that the study of ${file} gives`, () => {
       const page = readFileSync(file, 'utf8');
       const [answer, explanation] = [...page.matchAll(/^> (.*)/gm)].map(([, quoted]) => quoted);
       return inFolder({ 'a.syncline': blocksOf(page, 'syncline').join('\n') }, async ({ call }) => {
@@ -35,24 +33,22 @@ describe('the README', () => {
     });
   }
 
-  itLong('has a winner that survives tuning in its study', () =>
+  it('has a winner that survives tuning in its study', () =>
     inFolder({ 'a.syncline': blocksOf(readme, 'syncline')[0] }, async ({ call }) => {
       const { stdout } = await call(['run', 'a.syncline', 'study', '--tune', '--format', 'json']);
       assert.match(JSON.parse(stdout).answer.text, /^After tuning, `?fewerRounds`? .*reaches a loss of 0\.7 first/);
-    }),
-  );
+    }));
 
-  itLong('has the study of examples/tour.syncline, so the same winner survives tuning there', () =>
+  it('has the study of examples/tour.syncline, so the same winner survives tuning there', () =>
     inFolder({ ...files, 'tour.syncline': readFileSync('examples/tour.syncline', 'utf8') }, async ({ call }) => {
       const resultsOf = async (file: string, study: string): Promise<unknown> => {
         const { rows }: ExperimentReport = JSON.parse((await call(['run', file, study, '--format', 'json'])).stdout);
         return rows.map(({ loss, steps, wallClock }) => [loss, steps, wallClock].map((x) => Number(x).toPrecision(8)));
       };
       assert.deepEqual(await resultsOf('tour.syncline', 'training'), await resultsOf('readme.syncline', 'study'));
-    }),
-  );
+    }));
 
-  itLong('has a written optimizer that takes as long as the built-in one', () => {
+  it('has a written optimizer that takes as long as the built-in one', () => {
     const text = files['readme.syncline'].replace('[everyStep, fewerRounds]', '[localSteps, fewerRounds]');
     return inFolder({ 'a.syncline': text }, async ({ call }) => {
       const { stdout } = await call(['run', 'a.syncline', 'study', '--format', 'jsonl']);

@@ -4,7 +4,6 @@
  *
  * | | `reduced` | `complete` | `exhaustive` |
  * | --- | --- | --- | --- |
- * | `itLong` | pending | runs | runs |
  * | `sample`, for written cases | a part | all | all |
  * | `cases`, for random cases | a part | the same part | all |
  * | `sampleGenerated`, for generated cases | a small part | a larger part | all |
@@ -47,11 +46,3 @@ export function sampleGenerated<T>(
   const stride = Math.min(items.length, bySize({ ...strides, exhaustive: 1 }));
   return items.filter((_, i) => (i + shift + SEED) % stride === 0);
 }
-
-/** `it` for a test that is too long for a reduced run, which lists it as pending. */
-export const itLong = (title: string, test: (this: Mocha.Context) => unknown): Mocha.Test =>
-  IS_REDUCED ? it.skip(title, test) : it(title, test);
-
-/** The same for a suite. Its hooks do not run either. */
-export const describeLong = (title: string, suite: (this: Mocha.Suite) => void): void =>
-  void (IS_REDUCED ? describe.skip(title, suite) : describe(title, suite));

@@ -13,7 +13,7 @@ import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { createReport } from '../runtime/report/create-report.ts';
 import { plannedFile } from './examples/planned-file.ts';
 import { explainHere } from './runtime/operations/explain/sweep-here.ts';
-import { IS_EXHAUSTIVE, itLong } from './size.ts';
+import { IS_EXHAUSTIVE } from './size.ts';
 
 const FEWER_BYTES = 2;
 const services = { catalog: builtinCatalog, analyze: createAnalyzer(builtinCatalog) };
@@ -43,7 +43,7 @@ async function reportOf(text: string, name: string): Promise<ExperimentReport> {
 }
 
 describe('the study tutorial', () => {
-  itLong('quotes the edit of Apply, and the answers after it', async () => {
+  it('quotes the edit of Apply, and the answers after it', async () => {
     const page = readFileSync('docs/tutorial/study.md', 'utf8');
     const typed = [...page.matchAll(/```syncline\n(.*?)```/gs)].map(([, block]) => block).join('\n');
     const [, section] = page.split('## Apply a change');

@@ -40,7 +40,12 @@ const UNIT_SETTINGS = [
     : []),
 ];
 /** The longest files run first, so that no process waits for one of them at the end. */
-const LONGEST = ['test/examples/examples.test.ts', 'test/twins/twins.test.ts', 'test/authoring/authoring.test.ts', 'test/language/fuzz.test.ts'];
+const LONGEST = [
+  'test/examples/examples.test.ts',
+  'test/twins/twins.test.ts',
+  'test/authoring/authoring.test.ts',
+  'test/language/fuzz.test.ts',
+];
 /** A window of VS Code or a browser sometimes loses a key or a frame on a busy machine. */
 const WINDOW_ATTEMPTS = 2;
 
@@ -104,7 +109,9 @@ export function stepsOf({ size, suites, files, grep }) {
         ...[node, ...UNIT_SETTINGS, MOCHA, '--exit', '--reporter', 'test/result-reporter.cjs', ...filter],
         ...(jobs > 1 ? ['--parallel', '--jobs', String(jobs)] : []),
         // A command line of Windows is too short for all files.
-        ...(unitFiles.length > 0 ? unitFiles : ['--config', withFiles('unit', '.mocharc.json', allUnitFiles(onlyQuick))]),
+        ...(unitFiles.length > 0
+          ? unitFiles
+          : ['--config', withFiles('unit', '.mocharc.json', allUnitFiles(onlyQuick))]),
       ],
     },
     {

@@ -11,7 +11,7 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
 import { bundle } from '../bundles.ts';
 import { analyze } from '../language/marks.ts';
-import { bySize, itLong } from '../size.ts';
+import { bySize } from '../size.ts';
 import { choicesOf } from './random.ts';
 import { trySeed } from './try-program.ts';
 
@@ -20,7 +20,7 @@ const PROGRAMS = bySize({ reduced: 12, complete: 40, exhaustive: 200 });
 describe('check and run agree', () => {
   const ran: Experiment[] = [];
 
-  itLong('on programs over the whole catalog, none of which is faster than its bound', async () => {
+  it('on programs over the whole catalog, none of which is faster than its bound', async () => {
     let nFailed = 0;
     for (let seed = 0; seed < PROGRAMS; seed++) {
       const { program, fault, outcome, experiment } = await trySeed(seed);
@@ -31,7 +31,7 @@ describe('check and run agree', () => {
     assert.ok(ran.length > PROGRAMS / 2 && nFailed > 0, `${ran.length} ran, ${nFailed} failed`);
   });
 
-  itLong('give the same bytes with one thread and with two', async () => {
+  it('give the same bytes with one thread and with two', async () => {
     const threads = { workerPath: bundle('worker.cjs'), execArgv: [] };
     const textWith = async (experiment: Experiment, jobs: number): Promise<string> => {
       let text = '';

@@ -1,13 +1,13 @@
 /** A small seeded sample of `npm run bench -- authoring`. */
 import assert from 'node:assert/strict';
-import { bySize, describeLong } from '../size.ts';
+import { bySize } from '../size.ts';
 import { blocksIn, corpus, FOLDERS, seeded } from './corpus.ts';
 import { startEditor } from './editor.ts';
 import { type Case, GOALS, tally } from './goals.ts';
 import { mistakes } from './mistakes.ts';
 import { placesIn, precision, samplePlaces, typing } from './typing.ts';
 
-describeLong('a sample of typed words and planted mistakes', () => {
+describe('a sample of typed words and planted mistakes', () => {
   const cases: Case[] = [];
   before(async () => {
     const random = seeded(1);

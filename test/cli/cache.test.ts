@@ -3,14 +3,13 @@ import { chmodSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { DEFAULT_LIMIT, storeOf, storeOfSettings } from '../../runtime/host/cache/cache-folder.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { RINGS } from './sample-files.ts';
 
 const limit = 1e9;
 
 describe('cached results', () => {
-  itLong('are used by the next run, which gives the same bytes; `--fresh` runs everything', () =>
+  it('are used by the next run, which gives the same bytes; `--fresh` runs everything', () =>
     inFolder({ 'rings.syncline': RINGS }, async ({ path: folder, call }) => {
       const store = { folder: path.join(folder, 'kept'), limit };
       const args = ['run', 'rings.syncline', '--format', 'jsonl'];
@@ -20,20 +19,18 @@ describe('cached results', () => {
       assert.match((await call(['cache'], { store })).stdout, /kept: [1-9][\d.]* kB of at most 1 GB\n$/);
       assert.match((await call(['cache', '--clear'], { store })).stdout, /kept: cleared [1-9][\d.]* kB\n$/);
       assert.match((await call(['cache'], { store })).stdout, /kept: 0 B of at most 1 GB\n$/);
-    }),
-  );
+    }));
 
-  itLong('are listed in the order of the runs, not in the order in which they end', () =>
+  it('are listed in the order of the runs, not in the order in which they end', () =>
     inFolder({ 'rings.syncline': RINGS }, async ({ call }) => {
       const args = ['run', 'rings.syncline', '--set', 'size=1 KiB .. 64 MiB by *2', '--out'];
       const [one, four] = [await call([...args, 'one']), await call([...args, 'four', '--jobs', '4'])];
       assert.equal(four.stdout, one.stdout);
       const records = async (folder: string) => (await call(['report', `${folder}/rings.jsonl`])).stdout;
       assert.equal(await records('four'), await records('one'));
-    }),
-  );
+    }));
 
-  itLong('cause a warning if they cannot be written', function () {
+  it('cause a warning if they cannot be written', function () {
     if (process.platform === 'win32') this.skip();
     return inFolder({ 'rings.syncline': RINGS, file: '' }, async ({ path: folder, call }) => {
       const store = { folder: path.join(folder, 'file', 'kept'), limit };

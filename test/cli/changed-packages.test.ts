@@ -7,7 +7,7 @@ import { variablesReadBy } from '../../runtime/host/plugins/read-variables.ts';
 import { createModuleFinder } from '../../runtime/host/plugins/required-modules.ts';
 import { changedModuleIn, createModuleLogger } from '../../runtime/host/runs/module-log.ts';
 import { packageHashes } from '../../runtime/host/runs/package-hashes.ts';
-import { IS_EXHAUSTIVE, itLong } from '../size.ts';
+import { IS_EXHAUSTIVE } from '../size.ts';
 import { inProject, type Project, runOf, study } from './in-project.ts';
 
 const PACKAGE = 'node_modules/gauge';
@@ -72,14 +72,13 @@ describe('an environment variable that a plugin reads', () => {
   const NAME = 'SYNCLINE_TEST_FACTOR';
   afterEach(() => delete process.env[NAME]);
 
-  itLong('makes a continued run start again after a change', () =>
+  it('makes a continued run start again after a change', () =>
     inProject(async (project) => {
       writeOwnPlugin(project, `Number(process.env.${NAME} ?? 1)`);
       await runHalf(project);
       process.env[NAME] = '5';
       await assertContinued(project, new RegExp(`process.env.${NAME} has changed`), 5);
-    }),
-  );
+    }));
 
   it('changes the key of cached points, however it is read, while other variables do not', () => {
     const keysOf = (code: string): number => {
@@ -102,7 +101,7 @@ describe('an environment variable that a plugin reads', () => {
 });
 
 describe('a changed plugin package', () => {
-  itLong('makes an unfinished and a finished run start again, once', () =>
+  it('makes an unfinished and a finished run start again, once', () =>
     inProject(async (project) => {
       install(project);
       await runHalf(project);
@@ -111,8 +110,7 @@ describe('a changed plugin package', () => {
       await assertContinued(project, /reuses 2 results/, 100);
       project.write(`${PACKAGE}/base.json`, '20');
       await assertContinued(project, /: node_modules\/gauge has changed, so/, 2000);
-    }),
-  );
+    }));
 
   (IS_EXHAUSTIVE ? it : it.skip)('is noticed through a link', () =>
     inProject(async (project) => {
@@ -140,7 +138,7 @@ describe('a changed plugin package', () => {
 });
 
 describe('a changed module that a plugin loads with `require`', () => {
-  itLong('makes a run start again, once, also after an attempt without records', () =>
+  it('makes a run start again, once, also after an attempt without records', () =>
     inProject(async (project) => {
       writeOwnPlugin(project, "load('./late.json')");
       await runHalf(project);
@@ -148,14 +146,13 @@ describe('a changed module that a plugin loads with `require`', () => {
       await project.call(['runs', 'continue'], { runnerPath: path.join(project.path, 'missing.cjs') });
       await assertContinued(project, /: late.json has changed, so/, 3);
       await assertContinued(project, /reuses 2 results/, 3);
-    }),
-  );
+    }));
 
   for (const [file, factor] of [
     ['base.json', '1'],
     ['late.json', "load('./late.json')"],
   ])
-    itLong(`is not hidden by the cache: ${file}`, () =>
+    it(`is not hidden by the cache: ${file}`, () =>
       inProject(async (project) => {
         writeOwnPlugin(project, factor);
         project.write('study.syncline', SCALED);
@@ -166,8 +163,7 @@ describe('a changed module that a plugin loads with `require`', () => {
           const { stdout } = await project.call(['run', 'study.syncline', '--format', 'jsonl'], { store });
           assert.equal(decodeRecords(stdout).find((record) => record.type === 'summary')?.metrics.distance, value);
         }
-      }),
-    );
+      }));
 
   it('is named after the project has moved, and also if it was added or removed', () =>
     inProject(async ({ path: root, write }) => {
@@ -187,7 +183,7 @@ describe('a changed module that a plugin loads with `require`', () => {
 });
 
 describe('a continued run with a plugin', () => {
-  itLong('has the current `pluginTimeoutSeconds`', () =>
+  it('has the current `pluginTimeoutSeconds`', () =>
     inProject(async ({ call, store, write, path: root }) => {
       write('loop.mjs', 'for (;;);');
       write('syncline.config.json', '{ "pluginTimeoutSeconds": 0.1 }');
@@ -197,6 +193,5 @@ describe('a continued run with a plugin', () => {
       store.end({ ...run, plugins, state: 'cancelled' });
       await call(['trust', '.']);
       assert.match((await call(['runs', 'continue'])).stderr, /took longer than 0.1 s; .*`pluginTimeoutSeconds`/);
-    }),
-  );
+    }));
 });

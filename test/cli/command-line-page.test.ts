@@ -5,7 +5,7 @@ import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import { HELP } from '../../cli/help-texts.ts';
 import { COMMANDS_PAGE, commandsPage } from '../../scripts/docs/commands-page.ts';
-import { itLong, sample } from '../size.ts';
+import { sample } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const page = readFileSync('docs/reference/command-line.md', 'utf8');
@@ -42,7 +42,7 @@ describe('docs/reference/command-line.md', () => {
       }
     }));
 
-  itLong('contains only valid commands', () =>
+  it('contains only valid commands', () =>
     inFolder({}, async ({ call }) => {
       const lines = [...page.matchAll(/^(?:npx )?syncline (.*)$/gm)]
         .map(([, line]) => line.split(/ +[#>] /)[0])
@@ -52,8 +52,7 @@ describe('docs/reference/command-line.md', () => {
         const { code, stderr } = await call(wordsOf(line), asCommand);
         assert.equal(code, 0, `${line}: ${stderr}`);
       }
-    }),
-  );
+    }));
 });
 
 /** The runs that the examples of `syncline runs` list. */

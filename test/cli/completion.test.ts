@@ -4,7 +4,6 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { bundle } from '../bundles.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { FAILING, RINGS } from './sample-files.ts';
 
@@ -120,7 +119,7 @@ describe('the completion script of bash', () => {
     return String(run.stdout).split('\n').slice(0, -1);
   }
 
-  itLong('inserts commands, files, folders and names', function () {
+  it('inserts commands, files, folders and names', function () {
     if (process.platform === 'win32') this.skip();
     return inFolder(FILES, async ({ call, path: folder }) => {
       mkdirSync(path.join(folder, 'more'));

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { itLong } from '../size.ts';
 import { type Folder, inFolder } from './call-cli.ts';
 
 /** Results written by Syncline 0.1.0. */
@@ -38,7 +37,7 @@ async function inOldFolder(use: (run: Run, folder: Folder) => Promise<void>, old
 type Run = (...args: readonly string[]) => ReturnType<Folder['call']>;
 
 describe('results of 0.1.0', () => {
-  itLong('are continued with `--continue`, which gives the same bytes as a complete run', () =>
+  it('are continued with `--continue`, which gives the same bytes as a complete run', () =>
     inOldFolder(async (run) => {
       const lr = ['a.syncline', '--format', 'jsonl', '--set', 'lr=[0.1, 0.2, 0.3]'];
       const { stdout, stderr } = await run(...lr, '--continue', 'old');
@@ -47,20 +46,18 @@ describe('results of 0.1.0', () => {
         /^plainTraining: reused 4 of 6 runs from `old[\\/]plainTraining.jsonl`; the others run now: they have no stored results\n/,
       );
       assert.equal((await run(...lr, '--fresh')).stdout, stdout);
-    }),
-  );
+    }));
 
-  itLong('are continued if `--out` would replace them', () =>
+  it('are continued if `--out` would replace them', () =>
     inOldFolder(async (run) => {
       assert.match(
         (await run('a.syncline', '--out', 'old')).stderr,
         /^plainTraining: reused 4 of 4 runs from `old.*`\n/,
       );
       assert.doesNotMatch((await run('a.syncline', '--out', 'old')).stderr, /took/);
-    }),
-  );
+    }));
 
-  itLong('are computed again if their values have changed since, with a message', () =>
+  it('are computed again if their values have changed since, with a message', () =>
     inOldFolder(async (run) => {
       const rings = await run('rings.syncline', '--continue', 'old');
       assert.match(
@@ -69,10 +66,9 @@ describe('results of 0.1.0', () => {
       );
       const noisy = await run('noisy.syncline', '--continue', 'old/plainTraining.jsonl');
       assert.match(noisy.stderr, /reused none .*; all run now: `labelNoise` gives different results than in 0.1.0/);
-    }),
-  );
+    }));
 
-  itLong('are not used if a repeated point has different values', () =>
+  it('are not used if a repeated point has different values', () =>
     inOldFolder(
       async (run) => {
         const { stdout, stderr } = await run('a.syncline', '--format', 'csv', '--continue', 'old');
@@ -80,8 +76,7 @@ describe('results of 0.1.0', () => {
         assert.equal((await run('a.syncline', '--format', 'csv', '--fresh')).stdout, stdout);
       },
       OLD.replaceAll('"distance":0.00515', '"distance":0.00516'),
-    ),
-  );
+    ));
 
   it('cause an error that names the missing folder, file or conflicting option', () =>
     inOldFolder(async (run) => {

@@ -6,7 +6,6 @@ import type { RunRecord } from '../../runtime/api/run.ts';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
-import { itLong } from '../size.ts';
 import { inProject, type Project } from './in-project.ts';
 
 const GRID = 'experiment study { train quadratic([1]) with sgd(lr) for 3 steps\n vary lr = [0.1, 0.2, 0.3, 0.4, 0.5] }';
@@ -38,7 +37,7 @@ function interrupt({ store }: Project, run: PastRun, n: number, changes: Partial
 describe('a continued run', () => {
   for (const [kind, text] of Object.entries({ grid: GRID, search: SEARCH }))
     for (const defaultJobs of [1, 2])
-      itLong(`computes only the missing points of a ${kind} on ${defaultJobs} threads, in its own row and --out`, () =>
+      it(`computes only the missing points of a ${kind} on ${defaultJobs} threads, in its own row and --out`, () =>
         inProject(async (project) => {
           const { call, run, store, write, path: root } = project;
           const first = await run(text, '--out', 'out');
@@ -54,8 +53,7 @@ describe('a continued run', () => {
           );
           assert.deepEqual(decodeRecords(store.readRecords(first.id)!), expected);
           assert.equal(readFileSync(path.join(root, 'out/study.jsonl'), 'utf8'), store.readRecords(first.id));
-        }),
-      );
+        }));
 
   it('is a new run if the original has finished', () =>
     inProject(async ({ call, run, store }) => {
@@ -65,7 +63,7 @@ describe('a continued run', () => {
       assert.deepEqual([original.id, store.readRecords(later.id)], [id, store.readRecords(id)]);
     }));
 
-  itLong('starts again under another Syncline, says so, and keeps the earlier results', () =>
+  it('starts again under another Syncline, says so, and keeps the earlier results', () =>
     inProject(async (project) => {
       const { call, run, store, path: root } = project;
       const first = await run(GRID);
@@ -76,10 +74,9 @@ describe('a continued run', () => {
       )!;
       assert.ok(readFileSync(path.join(root, earlier), 'utf8').includes(MARK));
       assert.ok(!store.readRecords(first.id)!.includes(MARK));
-    }),
-  );
+    }));
 
-  itLong('starts again with other data', () =>
+  it('starts again with other data', () =>
     inProject(async (project) => {
       const { call, run, store, write } = project;
       write('d.csv', 'x,y\n1,0.5\n2,1.5\n');
@@ -88,10 +85,9 @@ describe('a continued run', () => {
       write('d.csv', 'x,y\n1,0.5\n2,3.5\n');
       assert.match((await call(['runs', 'continue'])).stderr, /d\.csv has changed, so its points are computed again/);
       assert.ok(!store.readRecords(first.id)!.includes(MARK));
-    }),
-  );
+    }));
 
-  itLong('leaves later results in --out, and folders outside of the project, as they are', () =>
+  it('leaves later results in --out, and folders outside of the project, as they are', () =>
     inProject(async (project) => {
       const { call, run, report } = project;
       const first = await run(GRID, '--out', 'out');
@@ -104,6 +100,5 @@ describe('a continued run', () => {
         (await call(['runs', 'continue', first.id])).stderr,
         /is not completed: it is outside of the project/,
       );
-    }),
-  );
+    }));
 });

@@ -3,7 +3,6 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type MadeUp, STRAGGLER, writeTraces } from '../runtime/nccl/traces/write-traces.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const filesOf = (changes: Partial<MadeUp> = {}): Record<string, string> =>
@@ -24,7 +23,7 @@ describe('syncline diagnose, of the traces of a training', () => {
       assert.equal(code, 0);
     }));
 
-  itLong('reads packed files alike, and names one that is cut', () =>
+  it('reads packed files alike, and names one that is cut', () =>
     inFolder(filesOf(), async ({ call, path: folder }) => {
       const names = Object.keys(filesOf());
       const packed = names.map((name) => gzipSync(readFileSync(path.join(folder, name))));
@@ -40,8 +39,7 @@ describe('syncline diagnose, of the traces of a training', () => {
       const { code, stderr } = await call(['diagnose', 'cut.json.gz']);
       assert.equal(code, 2);
       assert.match(stderr, /`cut\.json\.gz`: the (file is damaged|trace is truncated)/);
-    }),
-  );
+    }));
 
   it('names causes of slow transfers', () =>
     inFolder(filesOf({ transfer: 15_000 }), async ({ call }) => {

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { ENCODINGS } from '../runtime/base/text/encodings.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const FILES = {
@@ -61,7 +60,7 @@ describe('files in other encodings', () => {
 });
 
 describe('configurations and plugins in other encodings', () => {
-  itLong('are read', () => {
+  it('are read', () => {
     // Builds bundles and starts processes.
     const plugin = `/* Größe */ ${readFileSync('test/fixtures/plugins/star.ts', 'utf8')}`;
     const count = readFileSync('test/fixtures/plugins/star/count-links.ts', 'utf8');

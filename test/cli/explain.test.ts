@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { ExplainedPoints } from '../../runtime/api/explanation.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const FILES = {
@@ -22,16 +21,15 @@ const FILES = {
 };
 
 describe('syncline explain', () => {
-  itLong('compares two points as text', () =>
+  it('compares two points as text', () =>
     inFolder(FILES, async ({ call }) => {
       const { code, stdout } = await call(['explain', 'a.syncline', 'race', '--point', '1', '--point', '0']);
       assert.equal(code, 0);
       assert.match(stdout, /^`stride` takes 3 times as long as `ring`/);
       assert.match(stdout, /top\[0] ↔ top\[1]: 25 GB\/s, 2 µs, 336 MiB, 100 % payload utilization \(a.syncline:8\)/);
-    }),
-  );
+    }));
 
-  itLong('explains the run of the given seed as JSON', () =>
+  it('explains the run of the given seed as JSON', () =>
     inFolder(FILES, async ({ call }) => {
       const options = ['hashed.syncline', '--seed', '7', '--format', 'json'];
       const { points }: ExplainedPoints = JSON.parse((await call(['explain', ...options])).stdout);
@@ -40,32 +38,28 @@ describe('syncline explain', () => {
         [points[0].seed, points[0].time, points[0].lowerBound],
         [7, rows[0].time, rows[0].timeLowerBound],
       );
-    }),
-  );
+    }));
 
-  itLong('explains a search whose values are set', () =>
+  it('explains a search whose values are set', () =>
     inFolder(FILES, async ({ call }) => {
       assert.match((await call(['explain', 'search.syncline', '--set', 'b=5 GB/s'])).stdout, /300 ms become 150 ms/);
-    }),
-  );
+    }));
 
-  itLong('reruns a training, after stating its limit', () =>
+  it('reruns a training, after stating its limit', () =>
     inFolder(FILES, async ({ call }) => {
       const { stdout, stderr } = await call(['explain', 'train.syncline']);
       assert.match(stderr, /at most 40 runs/);
       // The loss is 0.25 ^ 10 / 2.
       assert.match(stdout, /lr: 0.75 .* 4.768e-7 \(train.syncline:1\)/);
-    }),
-  );
+    }));
 
-  itLong('uses the names of a network file', () =>
+  it('uses the names of a network file', () =>
     inFolder(FILES, async ({ call }) => {
       assert.match(
         (await call(['explain', 'named.syncline'])).stdout,
         /The cable between `node3` and `leaf2` limits it/,
       );
-    }),
-  );
+    }));
 
   it('says what to choose, and ends after Ctrl-C', () =>
     inFolder(FILES, async ({ call }) => {

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const tex = String.raw;
@@ -92,7 +91,7 @@ describe('syncline export --format latex', () => {
     );
   });
 
-  itLong('says when the workers compress jointly', async () => {
+  it('says when the workers compress jointly', async () => {
     const cases = {
       'powerSgd, errorFeedback: true': true,
       'piecewise(at: [1], values: [uncompressed, powerSgd])': true,
@@ -117,14 +116,14 @@ describe('syncline export --format latex', () => {
     assert.doesNotMatch(lines.join(' '), /not shown|\\xi/);
   });
 
-  itLong('prints the server of asynchronous local steps', async () => {
+  it('prints the server of asynchronous local steps', async () => {
     for (const method of ['localSgd(0.1)', 'diloco(sgd(0.1), sgd(1))']) {
       const line = `${method} across workers(2, computeTime: 1 s, barrier: boundedStaleness(3))`;
       await assertBoxHas('x = x - lr * gradient', line, 'on the server', 'local steps', 'by more than 3');
     }
   });
 
-  itLong('distinguishes full gradients from stochastic ones', async () => {
+  it('distinguishes full gradients from stochastic ones', async () => {
     const titles = {
       'quadratic([1]) with sgd(0.1)': 'Gradient descent',
       'quadratic([1], noise: 1) with sgd(0.1)': 'SGD',

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const FILES = {
@@ -24,7 +23,7 @@ experiment collective { allreduce 1 MB on ring(4, bandwidth: 1 GB/s) using ring 
 };
 
 describe('syncline export', () => {
-  itLong('prints the method at a point of a sweep, which `--set` or `--point` chooses', () =>
+  it('prints the method at a point of a sweep, which `--set` or `--point` chooses', () =>
     inFolder(FILES, async ({ call }) => {
       const open = await call(['export', 'a.syncline', 'sweep']);
       assert.deepEqual([open.code, open.stdout], [2, '']);
@@ -38,8 +37,7 @@ describe('syncline export', () => {
         assert.match(stdout, /^def unit\(v: Tensor\)[\s\S]*method=Rule\(mine, lr=0.2\),[\s\S]*seed=7,/m);
       }
       assert.equal((await call(['export', 'a.syncline', 'sizes'])).code, 0);
-    }),
-  );
+    }));
 
   it('writes the method and a script that finds it, and replaces files only with `--force`', () =>
     inFolder(FILES, async ({ call, path: folder }) => {

@@ -4,7 +4,6 @@ import { chmodSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import { findFiles, withFiles } from '../../cli/find-files.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const claiming = (claim: string) =>
@@ -56,7 +55,7 @@ describe('folders on the command line', () => {
     });
   });
 
-  itLong('pass `--set` to the files that declare its name', () => {
+  it('pass `--set` to the files that declare its name', () => {
     const files = {
       'a.syncline': `import "./lib.syncline"\nlet k = 0\n${claiming('loss < k * rate')}`,
       'b.syncline': claiming('loss < 0.1'),
@@ -78,7 +77,7 @@ describe('folders on the command line', () => {
         assert.deepEqual(await call([command, 'notes']), { code: 2, stdout: '', stderr });
     }));
 
-  itLong('are checked and tested without the sources of saved results', () =>
+  it('are checked and tested without the sources of saved results', () =>
     inFolder(FILES, async ({ call }) => {
       await call(['runs', 'init']);
       assert.equal((await call(['run', 'a.syncline', '--out', 'results'])).code, 0);
@@ -86,6 +85,5 @@ describe('folders on the command line', () => {
       const { code, stdout } = await call(['test', '--reporter', 'tap']);
       assert.equal(code, 1);
       assert.deepEqual(stdout.match(/^(not )?ok/gm), ['ok', 'not ok']);
-    }),
-  );
+    }));
 });

@@ -4,7 +4,6 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { TextDocument } from 'langium';
 import type { Fix } from '../../runtime/api/issue.ts';
-import { itLong } from '../size.ts';
 import { type Folder, inFolder } from './call-cli.ts';
 
 interface Reported {
@@ -159,9 +158,8 @@ async function lossOf(text: string, folder: Folder): Promise<number> {
 describe('the first fixes of a guess', () => {
   for (const [name, text] of Object.entries(GUESSES)) {
     const [guess, meant] = ['$1', '$2'].map((side) => text.replace(/«([^|]*)\|([^»]*)»/g, side));
-    itLong(`lead to its meaning: ${name}`, () =>
-      inFolder(FILES, async (folder) => assert.equal(await afterFixes(guess, folder), meant)),
-    );
+    it(`lead to its meaning: ${name}`, () =>
+      inFolder(FILES, async (folder) => assert.equal(await afterFixes(guess, folder), meant)));
   }
 });
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { chmodSync, cpSync, lstatSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { findFiles } from '../../cli/find-files.ts';
-import { describeLong, sampleGenerated } from '../size.ts';
+import { sampleGenerated } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const UNTIDY = '// ± 1\nlet  delay=5µs\n';
@@ -18,7 +18,7 @@ const ENCODINGS: readonly ((text: string) => Buffer)[] = [
   (text) => Buffer.from(text, 'latin1'),
 ];
 
-describeLong('syncline format', () => {
+describe('syncline format', () => {
   it('keeps the encoding, the byte-order mark and the line ends', () =>
     inFolder({}, async ({ path: folder, call }) => {
       const savers = ENCODINGS.flatMap((encode) =>

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import type { ProjectStore } from '../../runtime/host/runs/project-store.ts';
-import { itLong } from '../size.ts';
 import { inProject } from './in-project.ts';
 
 const SWEEP =
@@ -27,7 +26,7 @@ const ENDINGS: Readonly<Record<string, (store: ProjectStore, run: PastRun) => vo
 
 describe('a run on a full disk', () => {
   for (const [ending, end] of Object.entries(ENDINGS))
-    itLong(`continues after ${ending}`, () =>
+    it(`continues after ${ending}`, () =>
       inProject(async ({ call, run, list, report, store }) => {
         const whole = await run(SWEEP);
         const { rows } = await report('runs', 'show');
@@ -37,8 +36,7 @@ describe('a run on a full disk', () => {
         assert.deepEqual(point?.axes, { lr: 0.1 }, 'the better point lacks a seed');
         assert.match((await call(['runs', 'continue'])).stderr, /reuses 3 results/);
         assert.deepEqual((await report('runs', 'show', whole.id)).rows, rows);
-      }),
-    );
+      }));
 
   it('differs from a run that has lost results later', () =>
     inProject(async ({ run, list, store }) => {

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const page = readFileSync('docs/tutorial/first-experiment.md', 'utf8');
@@ -10,7 +9,7 @@ const programs = [...page.matchAll(/```syncline\n(.*?)```/gs)].map(([, program])
 const commands = [...page.matchAll(/^syncline (.*)$/gm)].map(([, line]) => line);
 
 describe('docs/tutorial/first-experiment.md', () => {
-  itLong('contains steps that work as written, with claims that hold', () =>
+  it('contains steps that work as written, with claims that hold', () =>
     inFolder({}, async ({ path: folder, call }) => {
       assert.equal(programs.length, 4);
       assert.equal(commands.length, 5);
@@ -26,8 +25,7 @@ describe('docs/tutorial/first-experiment.md', () => {
         const { code, stdout, stderr } = await call(words);
         assert.equal(code, 0, `${line}: ${stdout}${stderr}`);
       }
-    }),
-  );
+    }));
 
   it("quotes the editor's message about 12 ranks", () =>
     inFolder({ 'first.syncline': programs.join('\n').replace('(8,', '(12,') }, async ({ call }) => {

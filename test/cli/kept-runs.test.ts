@@ -4,12 +4,11 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, w
 import path from 'node:path';
 import { copyProject } from '../../driver/runs/project-copy.ts';
 import { STORE_NAME } from '../../runtime/host/runs/project-store.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { FILES, inProject, study } from './in-project.ts';
 
 describe('a stored run', () => {
-  itLong('is kept by a name, a note, a pin or unreadable labels', () =>
+  it('is kept by a name, a note, a pin or unreadable labels', () =>
     inProject(async ({ call, run, store }) => {
       const ids: string[] = [];
       for (let i = 0; i < 9; i++) ids.push((await run(study())).id);
@@ -25,10 +24,9 @@ describe('a stored run', () => {
       );
       assert.equal((await call(['runs', 'show', 'marked'])).code, 0);
       assert.equal((await call(['runs', 'name', ids[0]])).code, 2);
-    }),
-  );
+    }));
 
-  itLong('that took minutes is named when it is removed', () =>
+  it('that took minutes is named when it is removed', () =>
     inProject(async ({ call, run, store }) => {
       const first = await run(study());
       for (let i = 0; i < 221; i++) {
@@ -37,8 +35,7 @@ describe('a stored run', () => {
       }
       assert.match((await call(['run', 'study.syncline'])).stderr, /has removed runs .*long0 \(study, 2 min\)/);
       assert.equal(store.list().length, 200);
-    }),
-  );
+    }));
 
   const cutEnd = (file: string): void => writeFileSync(file, readFileSync(file, 'utf8').slice(0, -20));
   const dropResult = (file: string): void => writeFileSync(file, readFileSync(file, 'utf8').replace(/\n.*/, ''));
@@ -72,7 +69,7 @@ describe('a stored run', () => {
       assert.equal((await list())[0].outcome, 'damaged');
     }));
 
-  itLong('has the outcomes of its trainings, also if an earlier version has stored it', () =>
+  it('has the outcomes of its trainings, also if an earlier version has stored it', () =>
     inProject(async ({ call, run, list, store }) => {
       const sweep = (end: string): string =>
         `experiment study { train quadratic([1]) with sgd(lr) ${end}\n vary lr = [0.5, 50] }`;
@@ -87,10 +84,9 @@ describe('a stored run', () => {
       for (const one of store.list())
         store.put({ ...one, settings: undefined, incomplete: undefined, metric: undefined });
       assert.deepEqual(await list(), rows);
-    }),
-  );
+    }));
 
-  itLong('is repeated with its own plugin after that was renamed', () =>
+  it('is repeated with its own plugin after that was renamed', () =>
     inProject(async ({ call, run, write, path: root }) => {
       write(
         'one.mjs',
@@ -104,8 +100,7 @@ export default definePlugin({ apiVersion: 1, kinds: [half] });`,
       renameSync(path.join(root, 'one.mjs'), path.join(root, 'two.mjs'));
       write('syncline.config.json', '{ "plugins": ["./two.mjs"] }');
       assert.match((await call(['runs', 'repeat'])).stdout, /the numbers are the same/);
-    }),
-  );
+    }));
 
   it('leaves in the project what it has written in a temporary copy', () =>
     inFolder(FILES, async ({ path: root }) => {

@@ -12,7 +12,7 @@ import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import fc from 'fast-check';
 import { bundle } from '../bundles.ts';
-import { cases, itLong } from '../size.ts';
+import { cases } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const NUMBER_OF_KILLS = Number(process.env.SYNCLINE_KILLS ?? cases(6));
@@ -84,7 +84,7 @@ const nRunsIn = (text: string): number => text.match(/^\{"type":"summary"/gm)?.l
 describe('a run that is killed at any moment', function () {
   if (process.env.SYNCLINE_KILLS) this.timeout(0);
 
-  itLong('leaves at least the results of before, and the next run finishes it', () =>
+  it('leaves at least the results of before, and the next run finishes it', () =>
     inFolder(FILES, async ({ path: cwd }) => {
       const out = path.join(cwd, 'out');
       const env = { ...process.env, SYNCLINE_CACHE: path.join(cwd, 'kept') };
@@ -140,8 +140,7 @@ describe('a run that is killed at any moment', function () {
         assert.deepEqual(await finish(file), texts);
       };
       await fc.assert(fc.asyncProperty(kills, killOne), { numRuns: NUMBER_OF_KILLS, endOnFailure: true });
-    }),
-  );
+    }));
 });
 
 function killIfAlive(pid: number): void {

@@ -1,7 +1,6 @@
 /** Axes of files, and of methods that use other axes, on the command line. */
 import assert from 'node:assert/strict';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const FILES = {
@@ -19,7 +18,7 @@ const FILES = {
 };
 
 describe('labelled axes', () => {
-  itLong('name files by their path, and run what `--set` selects or adds', () =>
+  it('name files by their path, and run what `--set` selects or adds', () =>
     inFolder(FILES, async ({ call }) => {
       const rowsWith = async (...flags: readonly string[]) => {
         const { code, stdout, stderr } = await call(['run', 'e.syncline', '--format', 'json', '--jobs', '2', ...flags]);
@@ -35,6 +34,5 @@ describe('labelled axes', () => {
       assert.deepEqual(await rowsWith('--set', 'method=sgd', '--set', 'path="./b.txt"'), all.slice(4, 6));
       const [added] = await rowsWith('--set', 'method=adam(lr)');
       assert.ok(added.method === 'adam' && all.every(({ loss }) => loss !== added.loss));
-    }),
-  );
+    }));
 });

@@ -10,7 +10,6 @@ import type { createAnalyzer } from '../../language/analyze.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { lateModules } from '../../scripts/build/late-modules.mjs';
-import { describeLong } from '../size.ts';
 
 async function bundled(contents: string, setup: (build: esbuild.PluginBuild) => void): Promise<string> {
   const { outputFiles } = await esbuild.build({
@@ -41,7 +40,7 @@ interface Bundle {
   readonly modules: readonly (() => object)[];
 }
 
-describeLong('a bundle that evaluates modules at their first use', () => {
+describe('a bundle that evaluates modules at their first use', () => {
   let text: string;
   before(async () => {
     const files = ['runtime', 'language', 'driver', 'cli', 'library']

@@ -6,7 +6,6 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { bundle } from '../bundles.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const training = (steps: string): string =>
@@ -52,7 +51,7 @@ describe('a command that ends', () => {
     if (runner && ofProcess(runner, 'cmdline').includes('runner')) process.kill(runner, 'SIGKILL');
   });
 
-  itLong('by `kill -9` takes its runner with it', async () => {
+  it('by `kill -9` takes its runner with it', async () => {
     const command = start('run', '-');
     command.stdin.end(training('1e11'));
     runner = await busyRunner(command);
@@ -60,7 +59,7 @@ describe('a command that ends', () => {
     await runnerEnds();
   });
 
-  itLong('`mcp` ends at SIGTERM, after a run and during another', async () => {
+  it('`mcp` ends at SIGTERM, after a run and during another', async () => {
     const server = start('mcp');
     callRun(server, training('5'));
     await once(server.stdout, 'data');

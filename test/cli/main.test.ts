@@ -4,7 +4,6 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundle } from '../bundles.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { RINGS } from './sample-files.ts';
 
@@ -39,7 +38,7 @@ describe('the process of the command line', () => {
       assert.equal(JSON.parse(texts.stdout).rows.length, 4);
     }));
 
-  itLong('ends without an error if its output is closed', () =>
+  it('ends without an error if its output is closed', () =>
     inFolder(
       { 'rings.syncline': RINGS.replace('[1 MiB, 2 MiB]', '3 MiB .. 1002 MiB by 1 MiB') },
       async ({ path: folder }) => {
@@ -49,8 +48,7 @@ describe('the process of the command line', () => {
         assert.equal(code, 0);
         assert.equal(texts.stderr, 'rings: running 2000 points\n');
       },
-    ),
-  );
+    ));
 
   // On Windows, one process cannot send another a signal that it can handle.
   const handled = [
@@ -58,7 +56,7 @@ describe('the process of the command line', () => {
     ['SIGTERM', 143],
   ] as const;
   for (const [signal, expected] of process.platform === 'win32' ? [] : handled) {
-    itLong(`prints the finished points after ${signal}`, () =>
+    it(`prints the finished points after ${signal}`, () =>
       inFolder(
         { 'rings.syncline': RINGS.replace('[1 MiB, 2 MiB]', '3 MiB .. 1002 MiB by 1 MiB') },
         async ({ path: folder }) => {
@@ -71,13 +69,12 @@ describe('the process of the command line', () => {
           assert.ok(progress.done < 2000);
           assert.equal(expectations[0].passed, null);
         },
-      ),
-    );
+      ));
   }
 
   if (process.platform !== 'win32') {
     for (const [signal, expected] of [...handled, ['SIGHUP', 129]] as const) {
-      itLong(`writes the finished points of a training in its own process after ${signal}`, () =>
+      it(`writes the finished points of a training in its own process after ${signal}`, () =>
         inFolder({ 'short.syncline': SHORT_TRAININGS }, async ({ path: folder }) => {
           const [file, out] = [path.join(folder, 'short.syncline'), path.join(folder, 'out')];
           const flags = ['--jobs', '1', '--fresh', '--format', 'jsonl', '--out', out];
@@ -88,8 +85,7 @@ describe('the process of the command line', () => {
           assert.deepEqual(await closed, [expected, null], texts.stderr);
           const { rows } = JSON.parse(readFileSync(path.join(out, 'short.json'), 'utf8'));
           assert.equal(rows.length, texts.stdout.split('"type":"summary"').length - 1);
-        }),
-      );
+        }));
     }
   }
 

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const ROWS = Array.from({ length: 20 }, (_, i) => `${(i * 7) % 11},${2.5 * ((i * 7) % 11) + 3.25}`);
@@ -15,7 +14,7 @@ const FILES = {
 };
 
 describe('syncline weights and predictions', () => {
-  itLong('repeat a stored run without its files, and refuse one that differs from its record', () =>
+  it('repeat a stored run without its files, and refuse one that differs from its record', () =>
     inFolder(FILES, async ({ call, path: folder }) => {
       const run = ['--point', '1', '--seed', '8'];
       const fresh = await call(['weights', 'a.syncline', ...run]);
@@ -31,18 +30,16 @@ describe('syncline weights and predictions', () => {
       const changed = await call(['predictions', file, ...run]);
       assert.deepEqual([changed.code, changed.stdout], [1, '']);
       assert.match(changed.stderr, /testLoss = \S+ instead of the recorded 123/);
-    }),
-  );
+    }));
 
-  itLong('give the best trial of a search', () =>
+  it('give the best trial of a search', () =>
     inFolder(FILES, async ({ call }) => {
       const { stdout, stderr } = await call(['predictions', 'search.syncline']);
       assert.match(stderr, /lr = 0.3/);
       assert.match(stdout, /^row,label,prediction\n6,18.25,/);
-    }),
-  );
+    }));
 
-  itLong('predict new rows with a trial that ignores a searched axis', () => {
+  it('predict new rows with a trial that ignores a searched axis', () => {
     const lines = 'vary rule = [sgd(0.3), momentum(0.1, m)]\n search m = [0.1, 0.2]\n minimize loss';
     const files = {
       ...FILES,

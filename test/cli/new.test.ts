@@ -8,7 +8,6 @@ import templates from '../../templates/list.json' with { type: 'json' };
 import { buildDeclarations } from '../bundles.ts';
 import { HANG_LIMIT } from '../hang-limit.ts';
 import { installPackage } from '../link-folder.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { IDEAS } from './paper-ideas.ts';
 
@@ -51,7 +50,7 @@ describe('examples of new packages', () => {
 `;
 
 describe('syncline new experiment', () => {
-  itLong('writes files without errors, whose claims hold', () => {
+  it('writes files without errors, whose claims hold', () => {
     return inFolder({}, async ({ path: folder, call }) => {
       for (const { name, files } of templates) {
         const missing = files.filter((file) => !existsSync(path.join(folder, file)));
@@ -102,57 +101,54 @@ describe('syncline new experiment', () => {
 });
 
 describe('syncline new plugin', () => {
-  itLong(
-    'writes packages that are checked by TypeScript, satisfy the conformance rules, and whose examples keep their claims',
-    () =>
-      inFolder({}, async ({ path: folder, call }) => {
-        for (const [category, name] of names) {
-          const { code, stdout } = await call(['new', 'plugin', category, name]);
-          assert.equal(code, 0);
-          assert.match(
-            stdout,
-            new RegExp(
-              `^${packageOf(name)}[\\\\/]package.json\\n[\\s\\S]*\\nnext: cd ${packageOf(name)} && npm install && npm test\\n$`,
-            ),
-          );
-        }
-        buildDeclarations();
-        installPackage(folder);
-        for (const [, name] of names) {
-          const manifest = readFileSync(path.join(folder, packageOf(name), 'package.json'), 'utf8');
-          assert.equal(JSON.parse(manifest).exports, `./dist/${name}.js`);
-        }
-        // As its author tests it. The command starts a process and two threads for each plugin and experiment, so the
-        // examples of the others are tested without it.
-        const [, one] = names[0];
-        const example = `${packageOf(one)}/examples/${one}.syncline`;
-        const tested = await call(['test', '--plugin', `./${packageOf(one)}/src/${one}.ts`, example]);
-        assert.equal(tested.code, 0, tested.stdout + tested.stderr);
-        assert.ok(tested.stdout.includes(example));
-        // With the configuration of one of them.
-        const config = { extends: `./${packageOf(one)}/test/tsconfig.json`, include: ['*/src', '*/test'] };
-        writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify(config));
-        execFileSync(process.execPath, ['node_modules/typescript/bin/tsc', '-p', folder, '--preserveSymlinks'], {
-          stdio: 'inherit',
-        });
-        const tests = names.map(([, name]) => path.join(folder, packageOf(name), `test/${name}.test.ts`));
-        const examples = path.join(folder, 'examples.test.ts');
-        writeFileSync(
-          examples,
-          testOfExamples(
-            folder,
-            names.map(([, name]) => name),
+  it('writes packages that are checked by TypeScript, satisfy the conformance rules, and whose examples keep their claims', () =>
+    inFolder({}, async ({ path: folder, call }) => {
+      for (const [category, name] of names) {
+        const { code, stdout } = await call(['new', 'plugin', category, name]);
+        assert.equal(code, 0);
+        assert.match(
+          stdout,
+          new RegExp(
+            `^${packageOf(name)}[\\\\/]package.json\\n[\\s\\S]*\\nnext: cd ${packageOf(name)} && npm install && npm test\\n$`,
           ),
         );
-        const mocha = ['node_modules/mocha/bin/mocha.js', '--reporter', 'dot', ...tests, examples];
-        const { status, stdout } = spawnSync(process.execPath, mocha, {
-          stdio: ['ignore', 'pipe', 'inherit'],
-          encoding: 'utf8',
-          timeout: HANG_LIMIT,
-        });
-        assert.equal(status, 0, stdout);
-      }),
-  );
+      }
+      buildDeclarations();
+      installPackage(folder);
+      for (const [, name] of names) {
+        const manifest = readFileSync(path.join(folder, packageOf(name), 'package.json'), 'utf8');
+        assert.equal(JSON.parse(manifest).exports, `./dist/${name}.js`);
+      }
+      // As its author tests it. The command starts a process and two threads for each plugin and experiment, so the
+      // examples of the others are tested without it.
+      const [, one] = names[0];
+      const example = `${packageOf(one)}/examples/${one}.syncline`;
+      const tested = await call(['test', '--plugin', `./${packageOf(one)}/src/${one}.ts`, example]);
+      assert.equal(tested.code, 0, tested.stdout + tested.stderr);
+      assert.ok(tested.stdout.includes(example));
+      // With the configuration of one of them.
+      const config = { extends: `./${packageOf(one)}/test/tsconfig.json`, include: ['*/src', '*/test'] };
+      writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify(config));
+      execFileSync(process.execPath, ['node_modules/typescript/bin/tsc', '-p', folder, '--preserveSymlinks'], {
+        stdio: 'inherit',
+      });
+      const tests = names.map(([, name]) => path.join(folder, packageOf(name), `test/${name}.test.ts`));
+      const examples = path.join(folder, 'examples.test.ts');
+      writeFileSync(
+        examples,
+        testOfExamples(
+          folder,
+          names.map(([, name]) => name),
+        ),
+      );
+      const mocha = ['node_modules/mocha/bin/mocha.js', '--reporter', 'dot', ...tests, examples];
+      const { status, stdout } = spawnSync(process.execPath, mocha, {
+        stdio: ['ignore', 'pipe', 'inherit'],
+        encoding: 'utf8',
+        timeout: HANG_LIMIT,
+      });
+      assert.equal(status, 0, stdout);
+    }));
 
   it('refuses invalid names, and does not replace files', () =>
     inFolder({ 'syncline-plugin-star/mine.txt': '' }, async ({ path: folder, call }) => {

@@ -5,7 +5,6 @@ import { promisify } from 'node:util';
 import type { SummaryRecord } from '../../runtime/api/run.ts';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
 import { bundle } from '../bundles.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const ROWS = Array.from({ length: 60 }, (_, i) => {
@@ -75,7 +74,7 @@ async function summariesOf(text: string, ...flags: readonly string[]): Promise<r
 }
 
 describe('the order of runs', () => {
-  itLong('changes no record of experiments that share a table and a model', async () => {
+  it('changes no record of experiments that share a table and a model', async () => {
     const names = Object.keys(EXPERIMENTS);
     const runAll = (order: readonly string[]) =>
       summariesOf(order.map((name) => `experiment ${name} {\n${EXPERIMENTS[name]}\n}`).join('\n'));
@@ -99,7 +98,7 @@ describe('the order of runs', () => {
     );
   });
 
-  itLong('changes no record if a plugin writes into its samples', async () => {
+  it('changes no record if a plugin writes into its samples', async () => {
     const runAll = async (problems: readonly string[]) => {
       const text = `experiment e { train p with sgd(0.5) for 30 steps\nvary p = [${problems.join(', ')}] }`;
       const summaries = await summariesOf(text, '--plugin', './p.mjs');

@@ -5,7 +5,6 @@ import { copyFileSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { bundle } from '../bundles.ts';
-import { itLong } from '../size.ts';
 
 describe('other results in the folder of --out', () => {
   let top: string;
@@ -21,7 +20,7 @@ describe('other results in the folder of --out', () => {
   });
   after(() => rmSync(top, { recursive: true, force: true }));
 
-  itLong('are kept from another file of the same name, and are named when they are out of date', () => {
+  it('are kept from another file of the same name, and are named when they are out of date', () => {
     assert.equal(syncline('a', 'run s.syncline --out ../o --format csv').status, 0);
     assert.equal(syncline('b', 'run s.syncline --out ../o').status, 2);
     assert.match(syncline('', 'run a/s.syncline --out o').stderr, /from an earlier run: .*main\.csv/);

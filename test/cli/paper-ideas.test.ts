@@ -12,7 +12,6 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
 import templates from '../../templates/list.json' with { type: 'json' };
 import { analyzerOf, type Files, run } from '../held-out/project.ts';
-import { itLong } from '../size.ts';
 import { IDEAS } from './paper-ideas.ts';
 
 const MAX_LINES = 50;
@@ -48,7 +47,7 @@ describe('the starting point', () => {
   it('of each published method has an idea', () =>
     assert.deepEqual(OF_PAPERS.map(({ name }) => name).sort(), Object.keys(IDEAS).sort()));
 
-  itLong('manifold-network says if its few epochs only predict the largest class', async () => {
+  it('manifold-network says if its few epochs only predict the largest class', async () => {
     const rows = Array.from({ length: 70 }, (_, i) => `${i % 2},${i < 10 ? 'faulty' : 'good'}`);
     const analyze = analyzerOf({ 'parts.csv': ['shift,class', ...rows].join('\n') });
     const { planned } = await analyze(
@@ -68,7 +67,7 @@ describe('the starting point', () => {
       assert.equal(/csv/i.test(detail), text.includes('.csv'));
     });
 
-    itLong(`${name} states its idea first, and its claims hold without a caution`, async () => {
+    it(`${name} states its idea first, and its claims hold without a caution`, async () => {
       const reports = (await experimentsOf(texts, text)).map(reportOf);
       assert.deepEqual(
         reports.flatMap(({ failures }) => failures),
@@ -83,7 +82,7 @@ describe('the starting point', () => {
     });
 
     for (const [from, to] of Object.entries(IDEAS[name].switches)) {
-      itLong(`${name} has a failed claim with \`${to}\``, async () => {
+      it(`${name} has a failed claim with \`${to}\``, async () => {
         assert.ok(text.includes(from));
         const experiments = await experimentsOf(texts, text.replace(from, to));
         const nBefore = text.slice(0, text.indexOf(from)).match(/^experiment /gm)?.length ?? 1;

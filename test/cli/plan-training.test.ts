@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const PLAN = ['plan-training', 'Llama3-8B', '--on', 'h100(1)', '--tokens', '100B'];
@@ -20,7 +19,7 @@ describe('syncline plan-training', () => {
       assert.match(stderr, /the planner handles one site/);
     }));
 
-  itLong('prints the fastest divisions, and writes a file that compares them', () =>
+  it('prints the fastest divisions, and writes a file that compares them', () =>
     inFolder({}, async ({ call, path: folder }) => {
       const { code, stdout } = await call([...PLAN, '--write', 'plan.syncline']);
       assert.equal(code, 0);
@@ -40,18 +39,16 @@ describe('syncline plan-training', () => {
         [...days].sort((a, b) => a - b),
       );
       assert.equal((await call([...PLAN, '--write', 'plan.syncline'])).code, 2);
-    }),
-  );
+    }));
 
-  itLong('prints the fastest division as flags of Megatron-LM', () =>
+  it('prints the fastest division as flags of Megatron-LM', () =>
     inFolder({}, async ({ call }) => {
       const { plans } = JSON.parse((await call([...PLAN, '--format', 'json'])).stdout);
       const { tensor, batch, microBatch } = plans[0].division;
       const { stdout } = await call([...PLAN, '--format', 'megatron']);
       assert.ok(stdout.startsWith(`--tensor-model-parallel-size ${tensor} \\\n`), stdout);
       assert.ok(stdout.includes(`--micro-batch-size ${microBatch} \\\n--global-batch-size ${batch} \\\n`), stdout);
-    }),
-  );
+    }));
 
   it('prints the fastest division that torchtitan has as its flags', () =>
     inFolder({}, async ({ call }) => {
@@ -67,15 +64,14 @@ describe('syncline plan-training', () => {
       assert.ok(plans[0].division.context > 1, JSON.stringify(plans[0].args));
     }));
 
-  itLong('looks at pipelines without bubbles', () =>
+  it('looks at pipelines without bubbles', () =>
     inFolder({}, async ({ call }) => {
       const large = ['plan-training', 'llama3-70b', '--on', 'h100(4)', '--batch', '64', '--format', 'json'];
       const { plans } = JSON.parse((await call(large)).stdout) as { plans: { division: { order: string } }[] };
       assert.ok(plans.some(({ division }) => division.order === 'zeroBubble'));
-    }),
-  );
+    }));
 
-  itLong("finds a division of Llama 3 70B that is as fast as NVIDIA's, for Megatron-LM with its variable", () =>
+  it("finds a division of Llama 3 70B that is as fast as NVIDIA's, for Megatron-LM with its variable", () =>
     inFolder({ 'nvidia.syncline': NVIDIA }, async ({ call }) => {
       const large = [
         'plan-training',
@@ -91,10 +87,9 @@ describe('syncline plan-training', () => {
       const { rows } = JSON.parse((await call(['run', 'nvidia.syncline', '--format', 'json'])).stdout);
       assert.ok(plans[0].metrics.stepTime <= rows[0].stepTime && Math.abs(rows[0].stepTime / 14.66 - 1) < 0.1);
       assert.ok('CUDA_DEVICE_MAX_CONNECTIONS' in variables);
-    }),
-  );
+    }));
 
-  itLong('keeps the arguments that it is given, on nodes that no group divides', () =>
+  it('keeps the arguments that it is given, on nodes that no group divides', () =>
     inFolder({}, async ({ call }) => {
       const odd = [
         'plan-training',
@@ -106,8 +101,7 @@ describe('syncline plan-training', () => {
       ];
       const { stdout, stderr } = await call(odd);
       assert.equal(stdout.match(/parallel\(tensor: 2, products: fp8, (?!.*tensor)/g)?.length, 5, stdout + stderr);
-    }),
-  );
+    }));
 
   it('finds nothing slower than a division that fits', () =>
     inFolder({ 'other.syncline': OTHER }, async ({ call }) => {

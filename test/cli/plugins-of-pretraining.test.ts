@@ -4,7 +4,6 @@
  */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const PLUGIN = `import { defineMachine } from 'syncline/plugin/networks';
@@ -37,7 +36,7 @@ const CASES = [
 ];
 
 describe('a cause of a plugin', () => {
-  itLong('is among the causes of a diagnosis, with the extent that fits', () => {
+  it('is among the causes of a diagnosis, with the extent that fits', () => {
     const files = ['cause.ts', 'slow-log.txt'].map((name) => [name, readFileSync(`templates/plugin/${name}`, 'utf8')]);
     return inFolder(Object.fromEntries(files), async ({ call }) => {
       const { stdout, stderr } = await call(['diagnose', '--plugin', './cause.ts', 'slow-log.txt']);
@@ -51,7 +50,7 @@ describe('a cause of a plugin', () => {
 });
 
 describe('wrong results of plugins', () => {
-  itLong('are errors of the line that uses them', () => {
+  it('are errors of the line that uses them', () => {
     const template = (name: string): string => readFileSync(`templates/plugin/${name}.ts`, 'utf8');
     const files = {
       'plugin.js': PLUGIN,

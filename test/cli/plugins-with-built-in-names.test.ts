@@ -9,7 +9,6 @@ import { usesPlugins } from '../../runtime/host/plugins/uses-plugins.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { bundle } from '../bundles.ts';
 import { linesOf } from '../released/compare.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const REUSABLE = builtinCatalog.kinds.filter(({ since }) => since !== undefined);
@@ -61,7 +60,7 @@ describe('a plugin with the name of a built-in kind', () => {
     }
   });
 
-  itLong('runs its own code, and runs again after an edit', () => {
+  it('runs its own code, and runs again after an edit', () => {
     const text = `experiment e { train quadratic([2]) with rule for 2 steps vary rule = [${OPTIMIZERS}] }`;
     return inFolder({ 'a.syncline': text }, async ({ call, path: folder }) => {
       for (const weight of [3, 5]) {
@@ -79,7 +78,7 @@ describe('a plugin with the name of a built-in kind', () => {
     });
   });
 
-  itLong('does not silently become the default algorithm of a plan', () => {
+  it('does not silently become the default algorithm of a plan', () => {
     const plugin = readFileSync('templates/plugin/algorithm.ts', 'utf8').replaceAll('myKind', 'nccl');
     const text = 'experiment e { pretrain llama3_8b with parallel(tensor: 2, batch: 128) on h100(nodes: 2) }';
     return inFolder({ 'a.syncline': text, 'own.ts': plugin }, async ({ call }) => {
@@ -89,7 +88,7 @@ describe('a plugin with the name of a built-in kind', () => {
     });
   });
 
-  itLong('decides which layouts of a search fit', () => {
+  it('decides which layouts of a search fit', () => {
     const text = `experiment e {
       pretrain llama3_70b with parallel(tensor: t, batch: 8) on h100(nodes: 1) for 1e9 tokens
       search t = [2, 4, 8]

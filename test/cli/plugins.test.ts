@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
 import { bundle } from '../bundles.ts';
-import { itLong } from '../size.ts';
 import { inFolder, inFolderWithSharedPlugins } from './call-cli.ts';
 
 const STAR = readFileSync('test/fixtures/plugins/star.ts', 'utf8');
@@ -37,7 +36,7 @@ const files = {
 describe('plugins on the command line', () => {
   // Builds bundles and starts processes.
 
-  itLong('can be named, and are then checked, run, listed and described like built-in kinds', () =>
+  it('can be named, and are then checked, run, listed and described like built-in kinds', () =>
     inFolderWithSharedPlugins(files, async ({ call }) => {
       const plugin = ['--plugin', 'plugins/star.ts'];
       assert.equal((await call(['check', 'stars.syncline'])).code, 1);
@@ -49,10 +48,9 @@ describe('plugins on the command line', () => {
       assert.match(ran.stdout, /1 passed, 0 failed\n$/);
       assert.match((await call(['list', 'topology', ...plugin])).stdout, /star +│ Rank 0 in the middle/);
       assert.match((await call(['describe', 'star', ...plugin])).stdout, /nodes \(count; integer, from 1/);
-    }),
-  );
+    }));
 
-  itLong('may print in any way, which reaches standard error and never the results', () =>
+  it('may print in any way, which reaches standard error and never the results', () =>
     inFolder({ ...files, 'plugins/star.ts': TALKING }, async ({ path: cwd }) => {
       const plugin = ['stars.syncline', '--plugin', 'plugins/star.ts'];
       const said = ['loaded', 'by log', 'by error', '{"type":"end"}', 'by writeSync', 'by a child'];
@@ -68,10 +66,9 @@ describe('plugins on the command line', () => {
       // Once while the file is checked, and again in the run.
       const [checked, ran] = run.stderr.split('stars: running 2 points\n').map((text) => text.split(/\r?\n/));
       for (const line of said) assert.ok(checked.includes(line) && ran.includes(line), `${line}\n${run.stderr}`);
-    }),
-  );
+    }));
 
-  itLong('of a configuration are loaded once its folder is trusted, and explained before', () =>
+  it('of a configuration are loaded once its folder is trusted, and explained before', () =>
     inFolder({ ...files, 'syncline.config.json': CONFIG }, async ({ call }) => {
       const before = await call(['check', 'stars.syncline']);
       assert.equal(before.code, 1);
@@ -85,8 +82,7 @@ describe('plugins on the command line', () => {
       assert.equal((await call(['trust', '--revoke'])).code, 0);
       assert.equal((await call(['check', 'stars.syncline'])).code, 1);
       assert.equal((await call(['trust', '--revoke'])).code, 2);
-    }),
-  );
+    }));
 
   it('are not trusted by accident where there is no configuration', () =>
     inFolder(files, async ({ call }) => {
@@ -97,7 +93,7 @@ describe('plugins on the command line', () => {
       assert.equal((await call(['trust', '.'])).code, 0);
     }));
 
-  itLong('that fail to load are reported with the reason and a hint', () =>
+  it('that fail to load are reported with the reason and a hint', () =>
     inFolderWithSharedPlugins({ ...files, 'old.mjs': 'export default { apiVersion: 0 };' }, async ({ call }) => {
       const old = await call(['check', 'stars.syncline', '--plugin', './old.mjs']);
       assert.deepEqual(
@@ -119,10 +115,9 @@ describe('plugins on the command line', () => {
         path.resolve('test/fixtures/plugins/star.ts'),
       ]);
       assert.match(twice.stderr, /there is already a topology `star`; names of topologies must differ/);
-    }),
-  );
+    }));
 
-  itLong('that never write their weights get a warning, also beside CSV', () => {
+  it('that never write their weights get a warning, also beside CSV', () => {
     const read = (name: string): string => readFileSync(`test/released/00fb7dca/own-fields/${name}`, 'utf8');
     const files = { 'never.mjs': read('warm.mjs').replace('x[i] += step[i]', ''), 'a.syncline': read('warm.syncline') };
     return inFolder(files, async ({ call }) => {
@@ -132,7 +127,7 @@ describe('plugins on the command line', () => {
     });
   });
 
-  itLong('are stopped at the limit of the configuration', () => {
+  it('are stopped at the limit of the configuration', () => {
     const endless = {
       'p/loop.mjs': 'for (;;);',
       'p/a.syncline': '',
@@ -144,7 +139,7 @@ describe('plugins on the command line', () => {
     });
   });
 
-  itLong('that fail to load stop only the files of their own project', () => {
+  it('that fail to load stop only the files of their own project', () => {
     const text = 'experiment e { allreduce 1 MB on ring(2, bandwidth: 1 GB/s) using ring expect time > 0 s }';
     const texts = { 'bad/a.syncline': text, 'good.syncline': text, 'bad/b.syncline': text };
     const names = Object.keys(texts);
@@ -162,7 +157,7 @@ describe('plugins on the command line', () => {
     });
   });
 
-  itLong('belong to the files of their own project', () => {
+  it('belong to the files of their own project', () => {
     const plugin = readFileSync('test/fixtures/plugins/gated.mjs', 'utf8');
     const projectWith = (factor: number) => ({
       [`p${factor}/plugin.mjs`]: plugin.replace('2 * x', `${factor} * x`),

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const SIZES = `
@@ -80,15 +79,14 @@ describe('syncline run --quick', () => {
 });
 
 describe('syncline run --jobs', () => {
-  itLong('gives the same bytes for any number of workers', () =>
+  it('gives the same bytes for any number of workers', () =>
     inFolder({ 'sizes.syncline': SIZES }, async ({ call }) => {
       const run = async (jobs: string) =>
         (await call(['run', 'sizes.syncline', '--quick', '--format', 'jsonl', '--jobs', jobs])).stdout;
       const alone = await run('1');
       assert.match(alone, /"type":"end"/);
       assert.equal(await run('2'), alone);
-    }),
-  );
+    }));
 
   it('refuses numbers below 1', () =>
     inFolder({ 'sizes.syncline': SIZES }, async ({ call }) => {

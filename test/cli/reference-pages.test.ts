@@ -14,7 +14,6 @@ import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { answersOfKinds } from '../../scripts/docs/kind-answers.ts';
 import { slugOf } from '../../scripts/site/slug.mjs';
-import { itLong } from '../size.ts';
 
 const FOLDER = 'docs/reference';
 const pageOf = (kind: AnyDescriptor): string => referencePathOf({ ...kind, of: '', record: kind });
@@ -76,7 +75,7 @@ describe('docs/reference', () => {
   });
 
   for (const category of new Set(builtinCatalog.kinds.map((kind) => kind.category))) {
-    itLong(`quotes the current answers on the pages of ${category}/`, async function () {
+    it(`quotes the current answers on the pages of ${category}/`, async function () {
       this.timeout(240_000);
       const answers = await answersOfKinds(builtinCatalog.kinds.filter((kind) => kind.category === category));
       const quoted = [...quotedAnswers].filter(([page]) => page.startsWith(`${category}/`));
@@ -84,7 +83,7 @@ describe('docs/reference', () => {
     });
   }
 
-  itLong('has only links to existing pages and headings', () => {
+  it('has only links to existing pages and headings', () => {
     for (const [name, text] of pages) {
       for (const [, target] of text.matchAll(/\]\(([^)\s]+)\)/g)) {
         if (/^[a-z]+:/.test(target)) continue;

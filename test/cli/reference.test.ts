@@ -3,7 +3,7 @@ import { Writable } from 'node:stream';
 import { signatureOf } from '../../language/docs/describe.ts';
 import { ALLREDUCE_METRICS } from '../../runtime/api/metrics.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
-import { itLong, sample } from '../size.ts';
+import { sample } from '../size.ts';
 import { type Called, type Folder, inFolder } from './call-cli.ts';
 
 describe('syncline list', () => {
@@ -82,7 +82,7 @@ describe('syncline describe', () => {
     return page;
   }
 
-  itLong('prints every kind: signature, summary, parameters, examples, sources', () =>
+  it('prints every kind: signature, summary, parameters, examples, sources', () =>
     inFolder({}, async ({ call }) => {
       for (const kind of sample(builtinCatalog.kinds, 8)) {
         const { code, stdout } = await pageOf(`${kind.category}/${kind.name}`, call);
@@ -94,10 +94,9 @@ describe('syncline describe', () => {
         for (const { year, authors } of kind.cites) assert.ok(flat.includes(authors) && flat.includes(`${year}.`));
         if (kind.category === 'problem') for (const { name } of kind.metrics) assert.ok(flat.includes(`- ${name}`));
       }
-    }),
-  );
+    }));
 
-  itLong('has no Markdown syntax, and lines of at most 80 characters outside of code', () =>
+  it('has no Markdown syntax, and lines of at most 80 characters outside of code', () =>
     inFolder({}, async ({ call }) => {
       for (const { category, name } of sample(builtinCatalog.kinds, 8)) {
         const { stdout } = await pageOf(`${category}/${name}`, call);
@@ -106,8 +105,7 @@ describe('syncline describe', () => {
         const long = stdout.split('\n').filter((line) => line.length > 80 && !line.startsWith('  '));
         assert.deepEqual(long, [], name);
       }
-    }),
-  );
+    }));
 
   it('gives unit, range, default and choices of parameters', () =>
     inFolder({}, async ({ call }) => {

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { RINGS } from './sample-files.ts';
 
@@ -20,7 +19,7 @@ experiment trained {
 `;
 
 describe('syncline report', () => {
-  itLong('prints the same as the run, in every format', () =>
+  it('prints the same as the run, in every format', () =>
     inFolder({ 'two.syncline': TWO }, async ({ path: folder, call }) => {
       const records = await call(['run', 'two.syncline', '--format', 'jsonl', '--set', 'size=[1 MiB, 3 MiB]']);
       await writeFile(path.join(folder, 'two.jsonl'), records.stdout);
@@ -41,10 +40,9 @@ describe('syncline report', () => {
       }
       const csv = await call(['report', 'two.jsonl', 'trained', '--format', 'csv']);
       assert.match(csv.stdout, /^lr,seed,.*,halved\r?\n0\.1,0,/);
-    }),
-  );
+    }));
 
-  itLong('prints all results of a folder, and names its other files', () =>
+  it('prints all results of a folder, and names its other files', () =>
     inFolder({ 'two.syncline': TWO }, async ({ call }) => {
       const run = ['run', 'two.syncline', '--set', 'size=[1 MiB, 3 MiB]', '--out'];
       const { stdout } = await call([...run, 'results']);
@@ -54,8 +52,7 @@ describe('syncline report', () => {
       await call([...run, 'parts', '--shard', '0/2']);
       assert.match((await call(['report', 'parts'])).stderr, /only shards; merge them with `syncline merge parts`/);
       assert.match((await call(['report', '.'])).stderr, /there are no results in `\.`/);
-    }),
-  );
+    }));
 
   it('reads results of 0.1.0: rows by themselves, the rest with the file', () =>
     inFolder({}, async ({ call }) => {
@@ -105,7 +102,7 @@ describe('syncline report', () => {
 });
 
 describe('syncline run --out', () => {
-  itLong('replaces results of the same settings, and others only with --force', () =>
+  it('replaces results of the same settings, and others only with --force', () =>
     inFolder({ 'rings.syncline': RINGS }, async ({ path: folder, call }) => {
       const run = (...args: string[]) => call(['run', 'rings.syncline', '--out', 'kept', ...args]);
       assert.equal((await run()).code, 0);
@@ -120,6 +117,5 @@ describe('syncline run --out', () => {
       assert.equal(await readFile(path.join(folder, 'kept/rings.jsonl'), 'utf8'), before);
       assert.equal((await run('--set', 'size=1 MiB', '--force')).code, 0);
       assert.match((await run('--quick')).stderr, /it has --set size=1 MiB/);
-    }),
-  );
+    }));
 });

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { ERROR, FAILING, RINGS } from './sample-files.ts';
 
@@ -8,7 +7,7 @@ const FILES = { 'rings.syncline': RINGS, 'growing.syncline': FAILING, 'pod.syncl
 const NAMES = Object.keys(FILES);
 
 describe('syncline test --reporter json', () => {
-  itLong('has a case per claim, per failed point and per file with errors', () =>
+  it('has a case per claim, per failed point and per file with errors', () =>
     inFolder(FILES, async ({ call }) => {
       const { code, stdout } = await call(['test', '--reporter', 'json', ...NAMES]);
       assert.equal(code, 1);
@@ -32,12 +31,11 @@ describe('syncline test --reporter json', () => {
         ],
       );
       assert.deepEqual([cases[0].measured, cases[0].unit], [15, '']);
-    }),
-  );
+    }));
 });
 
 describe('syncline test --reporter junit', () => {
-  itLong('is well-formed XML with counts that add up', () =>
+  it('is well-formed XML with counts that add up', () =>
     inFolder(FILES, async ({ call }) => {
       const { code, stdout } = await call(['test', '--reporter', 'junit', ...NAMES]);
       assert.equal(code, 1);
@@ -63,8 +61,7 @@ describe('syncline test --reporter junit', () => {
       const failures = others.filter(({ name }) => name === 'failure');
       assert.match(failures[0].attributes.message, /^measured 1\.\d+ at size = 2 MiB$/);
       assert.equal(failures[1].attributes.type, 'algorithm/too-large');
-    }),
-  );
+    }));
 
   // File names on Windows cannot contain double quotes.
   const [name, escaped] = process.platform === 'win32' ? ['a & b', 'a &amp; b'] : ['a & "b"', 'a &amp; &quot;b&quot;'];
@@ -94,7 +91,7 @@ describe('syncline test --reporter junit', () => {
 });
 
 describe('syncline test --reporter tap', () => {
-  itLong('numbers its lines, and starts with their count', () =>
+  it('numbers its lines, and starts with their count', () =>
     inFolder(FILES, async ({ call }) => {
       const { stdout } = await call(['test', '--reporter', 'tap', ...NAMES]);
       const lines = stdout.trimEnd().split('\n');
@@ -111,8 +108,7 @@ describe('syncline test --reporter tap', () => {
       const block = lines.slice(lines.indexOf(points[0]) + 1, lines.indexOf(points[1]));
       assert.deepEqual([block[0], block.at(-1)], ['  ---', '  ...']);
       assert.ok(block.includes('  line: 9') && block.includes('  measured: 15'));
-    }),
-  );
+    }));
 
   it('escapes `#` in names, and marks skipped claims with a directive', () =>
     inFolder({ '#1.syncline': RINGS }, async ({ call }) => {

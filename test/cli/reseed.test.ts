@@ -7,7 +7,6 @@ import { searchInThread } from '../../runtime/operations/search/search-in-thread
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
 import { anyExperimentOf } from '../language/experiment-of.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 /** Both lengths have the same expected loss. */
@@ -44,7 +43,7 @@ async function reseeded(experiment: Experiment, cancelled?: number) {
 }
 
 describe('syncline test --reseed', () => {
-  itLong('counts the verdicts of separate commands with `--seed`, and fails unless all hold', () =>
+  it('counts the verdicts of separate commands with `--seed`, and fails unless all hold', () =>
     inFolder(FILES, async ({ call }) => {
       const test = async (...options: string[]) => {
         const { code, stdout } = await call(['test', 'luck.syncline', '--reporter', 'json', ...options]);
@@ -71,17 +70,15 @@ describe('syncline test --reseed', () => {
       assert.deepEqual(cases[0].detail.split('; ').slice(1), [
         `holds in ${nHeld} of 6, and fails with --seed ${failingSeeds[0]}`,
       ]);
-    }),
-  );
+    }));
 
-  itLong('prints the count of each claim with every reporter', () =>
+  it('prints the count of each claim with every reporter', () =>
     inFolder(FILES, async ({ call }) => {
       for (const reporter of ['spec', 'json', 'junit', 'tap', 'github']) {
         const { stdout } = await call(['test', 'luck.syncline', '--reseed', '5', '--reporter', reporter]);
         assert.match(stdout, /holds in [1-5] of 6.*holds in 6 of 6/s, reporter);
       }
-    }),
-  );
+    }));
 
   it('uses disjoint seeds with `repeat`', async () => {
     const { sets, claim } = await reseeded(await training(1, 'vary lr = [0.1]', 'repeat 2'));

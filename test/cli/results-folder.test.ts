@@ -6,7 +6,6 @@ import { Writable } from 'node:stream';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
 import { temporaryNameOf } from '../../runtime/host/files/temporary-files.ts';
 import { bundle } from '../bundles.ts';
-import { itLong } from '../size.ts';
 import { type Called, type Folder, inFolder } from './call-cli.ts';
 import { RINGS } from './sample-files.ts';
 
@@ -32,7 +31,7 @@ describe('a folder for results', () => {
         );
     }));
 
-  itLong('keeps the results of the first of two different runs, and refuses the other with a message', () =>
+  it('keeps the results of the first of two different runs, and refuses the other with a message', () =>
     inFolder(FILES, async ({ path: folder, call }) => {
       const store = { folder: path.join(folder, 'kept'), limit: 1e9 };
       const runs = await Promise.all(
@@ -47,8 +46,7 @@ describe('a folder for results', () => {
       assert.notEqual(second.stdout, '');
       const { stdout } = await call(['report', 'out/rings.jsonl']);
       assert.equal(stdout.split('\n✓')[0], first.stdout.split('\n✓')[0]);
-    }),
-  );
+    }));
 
   it('is refused before the run if it is not writable', () =>
     inFolder(FILES, async ({ call }) => {
@@ -62,7 +60,7 @@ describe('a folder for results', () => {
       }
     }));
 
-  itLong('keeps its results if the disk is full, and the command asks to try again', function () {
+  it('keeps its results if the disk is full, and the command asks to try again', function () {
     if (process.platform === 'win32') this.skip();
     return inFolder(FILES, async ({ path: folder, call }) => {
       await call(RUN);
@@ -85,7 +83,7 @@ describe('a folder for results', () => {
     });
   });
 
-  itLong('keeps a whole result until another one is whole; an interrupted run lies beside it and goes on', () =>
+  it('keeps a whole result until another one is whole; an interrupted run lies beside it and goes on', () =>
     inFolder({ 'sweep.syncline': SWEEP }, async (place) => {
       const { path: folder, call } = place;
       const store = { folder: path.join(folder, 'kept'), limit: 1e9 };
@@ -111,10 +109,9 @@ describe('a folder for results', () => {
       assert.equal(nRunsIn(textOf('sweep.unfinished')), 5, 'more is kept');
       assert.equal((await call(SWEEP_RUN, { store })).code, 0);
       assert.deepEqual([names(), textOf('sweep.jsonl')], [['sweep.json', 'sweep.jsonl', 'sweep.sources'], before]);
-    }),
-  );
+    }));
 
-  itLong('has the finished points of a first run that was interrupted, and never fewer', () =>
+  it('has the finished points of a first run that was interrupted, and never fewer', () =>
     inFolder({ 'sweep.syncline': SWEEP }, async (place) => {
       const nStored = () => nRunsIn(readFileSync(path.join(place.path, 'out/sweep.jsonl'), 'utf8'));
       await stoppedAfter(6, place);
@@ -123,10 +120,9 @@ describe('a folder for results', () => {
       assert.equal(nStored(), 5);
       await stoppedAfter(9, place);
       assert.equal(nStored(), 8);
-    }),
-  );
+    }));
 
-  itLong('is not touched by a run that is killed before its first point, which asks for another try', function () {
+  it('is not touched by a run that is killed before its first point, which asks for another try', function () {
     if (process.platform === 'win32') this.skip();
     return inFolder(FILES, async ({ path: folder, call }) => {
       writeFileSync(path.join(folder, 'killed.cjs'), "process.kill(process.pid, 'SIGKILL');\n");

@@ -3,7 +3,6 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Writable } from 'node:stream';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { ERROR, FAILING, RINGS } from './sample-files.ts';
 
@@ -113,7 +112,7 @@ describe('syncline run', () => {
       assert.deepEqual([(await call(['run', 'rings.syncline', '--seed', '-1'])).code], [2]);
     }));
 
-  itLong('exits with 1 when a point fails, and shows the others', () =>
+  it('exits with 1 when a point fails, and shows the others', () =>
     inFolder({ 'growing.syncline': FAILING }, async ({ call }) => {
       const { code, stdout, stderr } = await call(['run', 'growing.syncline']);
       assert.equal(code, 1);
@@ -121,8 +120,7 @@ describe('syncline run', () => {
       assert.match(stdout, /✗ n = 8192 failed: error\[algorithm\/too-large\]: expected at most/);
       assert.match(stdout, /✗ time < 1 s +the run at n = 8192 failed: expected at most/);
       assert.match(stderr, /2 of 2 points done, 1 failed\n$/);
-    }),
-  );
+    }));
 
   it('says that a run diverged where a claim has no value for this reason', () => {
     const run = 'train quadratic(dimension: 2, condition: 2) with sgd(lr: 9) for 2000 steps';
@@ -131,7 +129,7 @@ describe('syncline run', () => {
     });
   });
 
-  itLong('prints what was computed when it is interrupted, and exits with 130', () =>
+  it('prints what was computed when it is interrupted, and exits with 130', () =>
     inFolder({ 'rings.syncline': RINGS.replace('[1 MiB, 2 MiB]', '1 B .. 1000 B by 1 B') }, async ({ call }) => {
       const abort = new AbortController();
       let text = '';
@@ -154,8 +152,7 @@ describe('syncline run', () => {
         ['header', 'summary', 'summary'],
       );
       assert.match(stderr, /\nrings: 2 of 2000 points done\n$/);
-    }),
-  );
+    }));
 
   it('prints no progress of a run that is stopped before it begins', () =>
     inFolder({ 'rings.syncline': RINGS }, async ({ call }) => {
@@ -181,7 +178,7 @@ describe('syncline run', () => {
       assert.match(stderr, /^pod\.syncline:1:28: error/);
     }));
 
-  itLong('writes CSV of several experiments only to a folder', () =>
+  it('writes CSV of several experiments only to a folder', () =>
     inFolder({ 'two.syncline': RINGS + FAILING }, async ({ call, path: folder }) => {
       const { code, stderr } = await call(['run', 'two.syncline', '--format', 'csv']);
       const afterWarning = /^.*warning\[algorithm\/beyond-limit\].*\n {2}hint: .*\n([\s\S]*)$/.exec(stderr)?.[1];
@@ -196,8 +193,7 @@ describe('syncline run', () => {
       assert.equal(stdout, '');
       for (const name of ['rings', 'growing'])
         assert.match(await readFile(path.join(folder, 'results', `${name}.csv`), 'utf8'), /^\w+.*,time/);
-    }),
-  );
+    }));
 
   it('runs a single training in its own process, and leaves several seeds to threads', () => {
     const text = (seeds: number): string => `experiment e {

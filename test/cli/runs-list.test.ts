@@ -7,7 +7,6 @@ import { type ListOptions, listRuns } from '../../cli/commands/runs-list.ts';
 import { groupBy } from '../../runtime/base/group-by.ts';
 import { settingsOfPlan } from '../../runtime/host/runs/settings/settings-of-plan.ts';
 import { analyze } from '../language/marks.ts';
-import { itLong } from '../size.ts';
 import { inProject, type ListedRun } from './in-project.ts';
 
 /** With `sgd(lr)`, the loss is (1 - lr)^(2 steps) / 2. */
@@ -19,7 +18,7 @@ const idsOf = (rows: readonly { id: string }[]): string[] => rows.map(({ id }) =
 const ratesOf = (rows: readonly ListedRun[]): unknown[] => rows.map(({ point }) => point?.settings['optimizer.lr']);
 
 describe('the list of stored runs', () => {
-  itLong('ranks the best matching point of each run by its means over the seeds', () =>
+  it('ranks the best matching point of each run by its means over the seeds', () =>
     inProject(async ({ run, report, list }) => {
       const points = [];
       for (const rates of ['0.1, 1, 4', '0.3, 2', '0.03, 0.5, 8']) {
@@ -42,10 +41,9 @@ describe('the list of stored runs', () => {
           assert.ok(Math.abs(Number(point?.metrics.squared) / expected[i].squared - 1) < 1e-12);
       }
       assert.equal((await list())[0].outcome, '3 points with 3 seeds');
-    }),
-  );
+    }));
 
-  itLong('applies words and != to each point, and puts diverged runs last', () =>
+  it('applies words and != to each point, and puts diverged runs last', () =>
     inProject(async ({ run, list }) => {
       const sweep = await run(bowl('m', 'vary m = [sgd(0.9), sgd(0.5), adam(0.1)]'));
       const diverged = await run(bowl('sgd(50)', '', 'for 3000 steps'));
@@ -66,10 +64,9 @@ describe('the list of stored runs', () => {
         withMetrics.map(({ point: _, ...row }) => row),
         await list(),
       );
-    }),
-  );
+    }));
 
-  itLong('compares units, measures and rounded values, and explains what cannot match', () =>
+  it('compares units, measures and rounded values, and explains what cannot match', () =>
     inProject(async ({ call, run, list }) => {
       const own = 'optimizer own(lr: real) {\n measure pull = norm(gradient)\n x = x - lr * gradient\n}';
       await run(bowl('own(3 * 0.1)') + own);
@@ -84,10 +81,9 @@ describe('the list of stored runs', () => {
       assert.match((await call(['runs', '--filter', 'time<2GB'])).stderr, /expected a quantity in s/);
       assert.equal((await call(['runs', '--sort', 'los'])).code, 2);
       assert.equal((await call(['runs', '--sort', 'loss', '--filter', 'net'])).code, 0);
-    }),
-  );
+    }));
 
-  itLong('prefers a setting to a metric of the same name, and reads records only for a metric', () =>
+  it('prefers a setting to a metric of the same name, and reads records only for a metric', () =>
     inProject(async ({ run, list, store }) => {
       const fixed = await run(bowl('sgd(0.5)'));
       const stopped = await run(bowl('sgd(0.25)', '', 'until loss < 0.1 within 50 steps'));
@@ -119,10 +115,9 @@ describe('the list of stored runs', () => {
       }
       assert.deepEqual([{}, { filter: 'sgd steps<5', sort: 'lr' }, { sort: 'best' }].map(countReads), [0, 0, 0]);
       assert.deepEqual([{ filter: 'loss<1', sort: 'distance' }, { filter: 'lr=0.5 loss<1' }].map(countReads), [3, 1]);
-    }),
-  );
+    }));
 
-  itLong('shows the range and the best value of a search, and matches its trials', () =>
+  it('shows the range and the best value of a search, and matches its trials', () =>
     inProject(async ({ run, report, list, store }) => {
       const text = bowl(
         'm',
@@ -143,10 +138,9 @@ describe('the list of stored runs', () => {
       await run(digits('search rate = 0.1 .. 3 log\n minimize loss within 9 runs'));
       const [{ point, metric }] = await list('--metrics', 'loss');
       assert.ok(Math.abs(Number(point?.metrics.loss) - Number(metric?.best)) < 1e-12);
-    }),
-  );
+    }));
 
-  itLong('shows the folders of files with equal names', () =>
+  it('shows the folders of files with equal names', () =>
     inProject(async ({ call, run, write, list, path: root }) => {
       const fit = (name: string, file: string): string =>
         `experiment ${name} { train leastSquares(fromCsv("./${file}")) with sgd(0.1) for 1 steps }\n`;
@@ -160,6 +154,5 @@ describe('the list of stored runs', () => {
       const files = (await list('--filter', 'file=train.csv')).map(({ settings }) => settings['problem.data.file']);
       assert.deepEqual(files, ['b/train.csv', 'a/train.csv', 'b/train.csv', 'a/train.csv']);
       assert.match((await call(['runs'])).stdout, /fit in b\/fit\.syncline.*fit in a\/fit\.syncline/s);
-    }),
-  );
+    }));
 });

@@ -10,7 +10,6 @@ import { isRestorable } from '../../runtime/host/runs/run-sources.ts';
 import { startDetached } from '../../runtime/host/runs/start-detached.ts';
 import { bundle } from '../bundles.ts';
 import { analyze } from '../language/marks.ts';
-import { itLong } from '../size.ts';
 import { until } from '../vscode/harness/until.ts';
 import { inFolder } from './call-cli.ts';
 import { ENDLESS, FILES, inProject, runOf, study } from './in-project.ts';
@@ -23,7 +22,7 @@ describe('the store of runs', () => {
       assert.deepEqual(JSON.parse(readFileSync(path.join(root, 'out/study.sources'), 'utf8')).texts, FILES);
     }));
 
-  itLong('lists changes and the main metric, and repeats the stored texts in a moved project', () =>
+  it('lists changes and the main metric, and repeats the stored texts in a moved project', () =>
     inProject(async ({ call, report, write, store, path: root }) => {
       const slow = await report('run', 'study.syncline');
       write('rate.syncline', 'let lr = 0.03\n');
@@ -41,10 +40,9 @@ describe('the store of runs', () => {
       const { code, stdout } = await call(['runs', 'repeat', first.id], { cwd });
       assert.equal(code, 1);
       assert.match(stdout, /the numbers differ in 1 of 1/);
-    }),
-  );
+    }));
 
-  itLong('keeps results from other data in --out, and names the data when it repeats them', () =>
+  it('keeps results from other data in --out, and names the data when it repeats them', () =>
     inProject(async ({ call, report, write, store, path: root }) => {
       write('study.syncline', 'experiment study { train leastSquares(fromCsv("./d.csv")) with sgd(0.1) for 2 steps }');
       write('d.csv', 'x,y\n1,0.5\n2,1.5\n');
@@ -57,8 +55,7 @@ describe('the store of runs', () => {
       assert.match((await call(['runs', 'repeat', id])).stdout, /the numbers differ.*d\.csv has changed/);
       renameSync(path.join(root, 'd.csv'), path.join(root, 'e.csv'));
       assert.match((await call(['runs', 'repeat', id])).stderr, /`d\.csv` is missing/);
-    }),
-  );
+    }));
 
   it('draws a new chart from stored curves as a trace does, and never from a final value', () =>
     inProject(async ({ call, report, write }) => {
@@ -109,7 +106,7 @@ describe('the store of runs', () => {
   });
 
   // After an update, `deleteExtensionsMarkedForRemoval` of VS Code deletes the folder of the old version.
-  itLong('gets a detached run whose extension is deleted', () =>
+  it('gets a detached run whose extension is deleted', () =>
     inProject(async ({ store, path: root }) => {
       const extension = path.join(root, 'extension');
       for (const name of ['detached-run.cjs', 'engine.cjs', 'runner.cjs', 'worker.cjs', 'pool-worker.cjs'])
@@ -122,10 +119,9 @@ describe('the store of runs', () => {
       rmSync(extension, { recursive: true });
       assert.equal((await followRun(store, run.id))?.state, 'done');
       assert.equal(store.readRecords(run.id)?.match(/"type":"summary"/g)?.length, 2);
-    }),
-  );
+    }));
 
-  itLong('takes two detached runs and a command at once; stopped, cancelled and killed runs keep their curves', () =>
+  it('takes two detached runs and a command at once; stopped, cancelled and killed runs keep their curves', () =>
     inProject(async ({ call, report, store, path: root }) => {
       const task = { planned: (await analyze(ENDLESS)).planned! };
       const [one, other] = [runOf(root, ENDLESS), runOf(root, ENDLESS)];
@@ -158,6 +154,5 @@ describe('the store of runs', () => {
         [await statesOf(one.id), await statesOf(other.id)],
         [['stopped', 'cancelled'], [owner ? 'interrupted' : 'cancelled']],
       );
-    }),
-  );
+    }));
 });

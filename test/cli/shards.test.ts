@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { appendFileSync, copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { itLong } from '../size.ts';
 import { type Folder, inFolder, inFolderWithSharedPlugins } from './call-cli.ts';
 import { BOWL, bowlFrom, RINGS } from './sample-files.ts';
 
@@ -31,7 +30,7 @@ async function inFolderWithShards(use: (folder: Folder) => Promise<void>): Promi
 }
 
 describe('syncline run --shard', () => {
-  itLong('writes parts that `merge` joins to the bytes of a single run, with claims', () =>
+  it('writes parts that `merge` joins to the bytes of a single run, with claims', () =>
     inFolderWithShards(async (folder) => {
       const { call, path: at } = folder;
       const whole = await call(['run', 'rings.syncline', ...SWEEP, '--out', 'whole']);
@@ -47,10 +46,9 @@ describe('syncline run --shard', () => {
           readFileSync(path.join(at, 'merged', name), 'utf8'),
           readFileSync(path.join(at, 'whole', name), 'utf8'),
         );
-    }),
-  );
+    }));
 
-  itLong('lets `merge` draw charts of plugins, with the same result as a single run', () =>
+  it('lets `merge` draw charts of plugins, with the same result as a single run', () =>
     inFolderWithSharedPlugins(
       { 'a.syncline': RINGS.replace('  expect', '  chart crookedChart(y: time)\n  expect') },
       async (folder) => {
@@ -67,10 +65,9 @@ describe('syncline run --shard', () => {
         const without = await folder.call(['merge', 'parts', '--force']);
         assert.match(without.stderr, /rings: there is no chart `crookedChart`/);
       },
-    ),
-  );
+    ));
 
-  itLong('does not let `merge` join shards from before and after an edit of a plugin', () => {
+  it('does not let `merge` join shards from before and after an edit of a plugin', () => {
     const files = {
       'a.syncline': BOWL,
       'one.mjs': bowlFrom('1'),
@@ -88,7 +85,7 @@ describe('syncline run --shard', () => {
     });
   });
 
-  itLong('lets `merge` warn of shards whose plugin has read other values of a variable', () =>
+  it('lets `merge` warn of shards whose plugin has read other values of a variable', () =>
     inFolder({ 'a.syncline': BOWL, 'bowl.mjs': bowlFrom('Number(process.env.BOWL_START)') }, async ({ call }) => {
       async function mergeWith(...starts: string[]): Promise<string> {
         for (const [index, start] of starts.entries()) {
@@ -100,10 +97,9 @@ describe('syncline run --shard', () => {
       }
       assert.match(await mergeWith('1', '10'), /different versions of `process\.env\.BOWL_START`/);
       assert.doesNotMatch(await mergeWith('10', '10'), /different versions/);
-    }),
-  );
+    }));
 
-  itLong('lets `merge` write a table for each experiment', () =>
+  it('lets `merge` write a table for each experiment', () =>
     inFolder(
       { 'rings.syncline': RINGS + RINGS.replace('rings', 'others').replace(/^topology.*$/m, '') },
       async (folder) => {
@@ -114,26 +110,23 @@ describe('syncline run --shard', () => {
           assert.match(readFileSync(path.join(folder.path, 'merged', `${name}.csv`), 'utf8'), /^size \[B\],alg,time/);
         }
       },
-    ),
-  );
+    ));
 
-  itLong('names a missing shard, and asks to try again', () =>
+  it('names a missing shard, and asks to try again', () =>
     inFolderWithShards(async (folder) => {
       rmSync(path.join(folder.path, 'parts/rings.1-of-3.jsonl'));
       const { code, stdout, stderr } = await folder.call(['merge', 'parts']);
       assert.deepEqual([code, stdout, stderr], [75, '', 'error: rings: 1 of 3 shards missing: 1\n']);
-    }),
-  );
+    }));
 
-  itLong('counts an incomplete shard as missing', () =>
+  it('counts an incomplete shard as missing', () =>
     inFolderWithShards(async (folder) => {
       const file = path.join(folder.path, 'parts/rings.1-of-3.jsonl');
       writeFileSync(file, readFileSync(file, 'utf8').slice(0, -200));
       assert.equal((await folder.call(['merge', 'parts'])).code, 75);
-    }),
-  );
+    }));
 
-  itLong('refuses shards of another text, another division, and two that differ', () =>
+  it('refuses shards of another text, another division, and two that differ', () =>
     inFolderWithShards(async (folder) => {
       const { call, path: at } = folder;
       const [first, second] = [0, 1].map((index) => path.join(at, `parts/rings.${index}-of-3.jsonl`));
@@ -157,8 +150,7 @@ describe('syncline run --shard', () => {
       );
       appendFileSync(second, 'no record\n\n{}\n');
       assert.equal((await call(['merge', 'parts'])).code, 2);
-    }),
-  );
+    }));
 
   it('names missing and invalid options', () =>
     inFolder(FILES, async ({ call }) => {

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { ownProcessName } from '../../runtime/host/process/process-name.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { RINGS } from './sample-files.ts';
 import { withCommands } from './with-commands.ts';
@@ -74,24 +73,22 @@ describe('a repeated submission', () => {
       assert.deepEqual(queue(), ['home array']);
     }));
 
-  itLong('finds its jobs on the cluster that Slurm has chosen, and notices their end', () =>
+  it('finds its jobs on the cluster that Slurm has chosen, and notices their end', () =>
     onSite(['--sbatch=--clusters=first,second'], async ({ submit, queue, write }) => {
       await submit();
       assert.match((await submit()).stderr, /job 1 was already submitted/);
       assert.deepEqual(queue(), ['second array', 'second merge']);
       write('ended', '');
       assert.match((await submit()).stderr, /as job 3/);
-    }),
-  );
+    }));
 
-  itLong('finds the jobs of a version that did not record their cluster', () =>
+  it('finds the jobs of a version that did not record their cluster', () =>
     onSite(['--sbatch=--clusters=second'], async ({ submit, write, read }) => {
       await submit();
       const file = 'out/slurm/submitted.json';
       write(file, JSON.stringify({ ...JSON.parse(read(file)), cluster: undefined }));
       assert.match((await submit()).stderr, /job 1 was already submitted/);
-    }),
-  );
+    }));
 
   it('finds an array that Slurm has accepted although `sbatch` timed out', () =>
     onSite(['--sbatch=--comment=slow', '--sbatch=--clusters=first,second'], async ({ submit, queue }) => {

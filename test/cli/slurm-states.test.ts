@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { statesOf } from '../../cli/slurm/slurm.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { BOWL, bowlFrom, RINGS } from './sample-files.ts';
 import { withCommands } from './with-commands.ts';
@@ -43,7 +42,7 @@ describe('the state of a Slurm job', () => {
       },
     ));
 
-  itLong('with finished tasks is submitted again only after an edit of a plugin', () =>
+  it('with finished tasks is submitted again only after an edit of a plugin', () =>
     inFolder(
       {
         sbatch: '#!/bin/sh\necho 7\n',
@@ -63,6 +62,5 @@ describe('the state of a Slurm job', () => {
         assert.doesNotMatch((await submit('./one.mjs')).stderr, /submitted 1 task/);
         assert.match((await submit('./edited.mjs')).stderr, /a plugin has changed.*submitted 1 task/s);
       },
-    ),
-  );
+    ));
 });

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const PLUGIN = `import { defineOptimizer, definePlugin, gradientMethod, positive } from 'syncline/plugin';
@@ -23,7 +22,7 @@ const FILES = {
 };
 
 describe('stored results', () => {
-  itLong('do not contain the path of their folder, for points that pass or fail', () =>
+  it('do not contain the path of their folder, for points that pass or fail', () =>
     inFolder(FILES, async ({ path: folder, call }) => {
       const [file, plugin, out] = ['runs/a.syncline', 'plugins/picky.mjs', 'out'].map((one) => path.join(folder, one));
       const run = ['run', file, '--plugin', plugin, '--out', out];
@@ -49,6 +48,5 @@ describe('stored results', () => {
         assert.ok(text.includes(name === 'a.sources' ? '"../plugins/picky.mjs"' : failure), name);
         assert.ok(!text.includes(path.basename(folder)), name);
       }
-    }),
-  );
+    }));
 });

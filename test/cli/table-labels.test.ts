@@ -5,7 +5,6 @@ import { thinExperiments } from '../../driver/quick/thin-experiments.ts';
 import { rowsOf } from '../../runtime/base/expr/axis-values.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { analyze } from '../language/marks.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const FILE = `
@@ -45,26 +44,23 @@ describe('the labels of a table', () => {
       ['a', 'b', 'short', 'long'],
     ],
   ]) {
-    itLong(`stay with their values after ${settings.join(' and ')}`, () =>
+    it(`stay with their values after ${settings.join(' and ')}`, () =>
       expectLabels(
         FILE,
         settings.flatMap((setting) => ['--set', setting]),
         expected,
-      ),
-    );
+      ));
   }
 
-  itLong('stay with their values if a claim reads a removed one', () =>
+  it('stay with their values if a claim reads a removed one', () =>
     expectLabels(
       FILE.replace('chart', 'expect loss[lr: 0.1] < 1\nchart'),
       ['--set', 'lr=0.5'],
       ['fast', 'short', 'long'],
-    ),
-  );
+    ));
 
-  itLong('stay with their values in the trials of a search', () =>
-    expectLabels(FILE.replace('vary lr', 'minimize loss\nsearch lr'), [], ['slow', 'medium', 'fast', 'short', 'long']),
-  );
+  it('stay with their values in the trials of a search', () =>
+    expectLabels(FILE.replace('vary lr', 'minimize loss\nsearch lr'), [], ['slow', 'medium', 'fast', 'short', 'long']));
 
   it('stay with their values in a quick run', async () => {
     const { planned } = await analyze(FILE.replace('[2, 3]', '[2_000_000_000, 3]'));

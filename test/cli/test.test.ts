@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { Writable } from 'node:stream';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { ERROR, FAILING, RINGS } from './sample-files.ts';
 
@@ -25,7 +24,7 @@ describe('syncline test', () => {
       assert.match(stdout, /\n3 passed, 1 failed\n$/);
     }));
 
-  itLong('exits with 1 on a point that fails, also if no claim reads it', () =>
+  it('exits with 1 on a point that fails, also if no claim reads it', () =>
     inFolder(
       { 'growing.syncline': FAILING.replace('expect time < 1 s', 'expect time < 1 s where n < 10') },
       async ({ call }) => {
@@ -34,8 +33,7 @@ describe('syncline test', () => {
         assert.match(stdout, /✗ n = 8192 failed: error\[algorithm\/too-large\]/);
         assert.match(stdout, /\n1 passed, 0 failed, 1 run without results\n$/);
       },
-    ),
-  );
+    ));
 
   it('counts a file with errors as failed and goes on', () =>
     inFolder({ 'pod.syncline': ERROR, 'rings.syncline': TRUE }, async ({ call }) => {
@@ -46,7 +44,7 @@ describe('syncline test', () => {
       assert.match(stderr, /^pod\.syncline:1:28: error/);
     }));
 
-  itLong('counts the claims that an interrupted run has not decided', () =>
+  it('counts the claims that an interrupted run has not decided', () =>
     inFolder({ 'rings.syncline': TRUE.replace('[1 MiB, 2 MiB]', '1 MiB .. 3 MiB by 1 KiB') }, async ({ call }) => {
       const abort = new AbortController();
       // The first output on standard error says that the run begins.
@@ -60,8 +58,7 @@ describe('syncline test', () => {
       const { code, stdout } = await call(['test', 'rings.syncline'], options);
       assert.equal(code, 130);
       assert.match(stdout, /\n0 passed, 0 failed, 2 undecided, interrupted\n$/);
-    }),
-  );
+    }));
 
   it('refuses files without experiments', () =>
     inFolder({ 'parts.syncline': 'let a = 1\n', 'rings.syncline': TRUE }, async ({ call }) => {

@@ -16,7 +16,6 @@ import { curvesIn } from '../../runtime/host/runs/heartbeat.ts';
 import { startDetached } from '../../runtime/host/runs/start-detached.ts';
 import { bundle } from '../bundles.ts';
 import { analyze } from '../language/marks.ts';
-import { itLong } from '../size.ts';
 import { until } from '../vscode/harness/until.ts';
 import { inProject, type Project, runOf } from './in-project.ts';
 
@@ -104,7 +103,7 @@ const ENDS = { finished: 'end', cancelled: 'cancelled', killed: 'interrupted' } 
 
 describe('a run in a window, in a detached process and with --out', () => {
   for (const end of ['finished', 'cancelled', 'killed'] as const)
-    (end === 'finished' ? it : itLong)(`leaves equal records when it is ${end}`, async function (this: Mocha.Context) {
+    it(`leaves equal records when it is ${end}`, async function (this: Mocha.Context) {
       if (end !== 'finished' && process.platform !== 'linux') this.skip();
       await inProject(async (project) => {
         const text = textFor(end);

@@ -17,7 +17,6 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { bundle } from '../bundles.ts';
 import { linkFolder } from '../link-folder.ts';
 import { startServer } from '../server/plain-client.ts';
-import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const TEXT = `problem mine = fromTorch("./model.py")
@@ -76,7 +75,7 @@ describe('a PyTorch model that cannot run', () => {
       },
     ));
 
-  itLong('needs trust in the tools of `syncline mcp`', () =>
+  it('needs trust in the tools of `syncline mcp`', () =>
     inFolder(FILES, async ({ path: cwd }) => {
       const { signal } = new AbortController();
       const stdout = new PassThrough().resume();
@@ -91,10 +90,9 @@ describe('a PyTorch model that cannot run', () => {
       const call = { signal, onProgress: () => {} };
       assert.match(await answer('check', { text: TEXT }, call), /not trusted.*syncline trust/s);
       assert.match(await answer('run', { file: 'a.syncline' }, call), /not trusted.*12\.6 ms/s);
-    }),
-  );
+    }));
 
-  itLong('needs a trusted workspace in the editor, and is checked again when it gets one', () =>
+  it('needs a trusted workspace in the editor, and is checked again when it gets one', () =>
     inFolder(FILES, async ({ path: folder }) => {
       const server = startServer(['--stdio']);
       const says = (text: string) =>
@@ -127,8 +125,7 @@ describe('a PyTorch model that cannot run', () => {
         server.child.kill();
         await server.closed;
       }
-    }),
-  );
+    }));
 
   it('is not trusted outside of the folders of a trusted workspace', () =>
     inFolder({}, async ({ path: folder }) => {
@@ -171,7 +168,7 @@ describe('the check of a PyTorch model', () => {
   }
   const training = (line: string): string => `experiment a { train fromTorch("./model.py"${line} }`;
 
-  itLong('knows the metrics of the file', async () => {
+  it('knows the metrics of the file', async () => {
     assert.equal(await issuesOf(TEXT), '');
     assert.match(await issuesOf(TEXT, { metrics: ['top3'] }), /^name\/unknown: .*`testTop5`/);
     assert.match(await issuesOf(TEXT, { metrics: ['top5', 'steps'] }), /`steps`, which is already a metric/);

@@ -15,7 +15,6 @@ import { readResults } from '../../runtime/host/records/read-results.ts';
 import { runRows } from '../../runtime/host/runs/run-rows.ts';
 import { inProject, type Project } from '../cli/in-project.ts';
 import { reportOf } from '../runtime/report/report-of.ts';
-import { itLong } from '../size.ts';
 
 const train = (optimizer: string, lines = ''): string =>
   `experiment study {\n train quadratic([1]) with ${optimizer} for 3 steps\n ${lines}\n}`;
@@ -45,7 +44,7 @@ async function compare({ run, report, store }: Project, ...texts: string[]) {
 }
 
 describe('compared runs', () => {
-  itLong('are one sweep over the settings that differ', () =>
+  it('are one sweep over the settings that differ', () =>
     inProject(async (project) => {
       const { joined, places, legend } = await compare(
         project,
@@ -62,8 +61,7 @@ describe('compared runs', () => {
       // The loss of x^2 / 2 after three steps from 1.
       assert.equal(joined.rows[1].loss, 0.5 ** 6 / 2);
       assert.match(joined.answer?.text ?? '', /^`sgd, lr 0\.5` ends with the lowest loss: 0\.00781 for /);
-    }),
-  );
+    }));
 
   it('extend the axis of a sweep with the same setting', () =>
     inProject(async (project) => {
@@ -97,7 +95,7 @@ describe('the answer of a comparison', () => {
   const noisy = (lr: number, lines = ''): string =>
     `experiment study {\n train softmaxRegression(iris, batch: 2) with sgd(${lr}) for 50 steps\n ${lines}\n}`;
 
-  itLong('keeps the warnings of its runs', () =>
+  it('keeps the warnings of its runs', () =>
     inProject(async (project) => {
       // Ten workers that take turns on ten cyclic labels get one class each.
       const dealt = (lr: number): string =>
@@ -108,10 +106,9 @@ describe('the answer of a comparison', () => {
         joined.notes[0],
         /^In `lr 0\.2`, and likewise in `lr 0\.1`: `split: dealt` gives the 10 workers different data/,
       );
-    }),
-  );
+    }));
 
-  itLong('lets one seed beat several only outside of their spread', () =>
+  it('lets one seed beat several only outside of their spread', () =>
     inProject(async (project) => {
       const { reported } = await compare(project, noisy(0.5, 'repeat 8'), noisy(0.55), noisy(0.01));
       const losses = reported[0].report.rows.map(({ loss }) => Number(loss));
@@ -121,28 +118,25 @@ describe('the answer of a comparison', () => {
         joinReports(comparedRuns([reported[0], reported[i]])).answer?.text ?? '';
       assert.match(answerWith(1), /no clear winner/);
       assert.match(answerWith(2), /^`lr 0\.5, seeds 8` ends with the lowest loss/);
-    }),
-  );
+    }));
 
-  itLong('names no winner of different collectives', () =>
+  it('names no winner of different collectives', () =>
     inProject(async (project) => {
       const timed = (line: string): string => `experiment study { ${line} }`;
       await project.run(timed('allreduce 1 MB on ring(4, bandwidth: 1 GB/s) using ring'));
       const { joined } = await compare(project, timed('allgather 1 MB on ring(4, bandwidth: 1 GB/s) using bruck'));
       assert.match(joined.answer?.text ?? '', /^The time ranges from/);
-    }),
-  );
+    }));
 
-  itLong('names no new winner after an axis was renamed', () =>
+  it('names no new winner after an axis was renamed', () =>
     inProject(async (project) => {
       const sweeps = ['lr', 'rate'].map((name) => train(`sgd(${name})`, `vary ${name} = [0.1, 0.5]`));
       assert.doesNotMatch((await compare(project, ...sweeps)).joined.answer?.text ?? 'Now', /Now/);
-    }),
-  );
+    }));
 });
 
 describe('the charts of a comparison', () => {
-  itLong('connect only runs that differ in one number, and rank all others', () =>
+  it('connect only runs that differ in one number, and rank all others', () =>
     inProject(async (project) => {
       const optimizers = ['sgd(0.1)', 'sgd(0.2)', 'sgd(0.5)', 'adam(0.3)', 'adam(0.25)', 'adam(0.15, beta1: 0.5)'];
       const { reported } = await compare(project, ...optimizers.map((optimizer) => train(optimizer)));
@@ -169,10 +163,9 @@ describe('the charts of a comparison', () => {
         assert.equal(winner.exec(answer?.text ?? '')?.[1], bars[0].x);
       });
       fc.assert(property);
-    }),
-  );
+    }));
 
-  itLong('put the times of collectives on one scale', () =>
+  it('put the times of collectives on one scale', () =>
     inProject(async (project) => {
       const networks = ['switched(4, bandwidth: 1 GB/s)', 'mesh(2, 2, bandwidth: 50 GB/s)'];
       const texts = networks.map((network) => `experiment study { allreduce 1 MiB on ${network} using ring }`);
@@ -182,8 +175,7 @@ describe('the charts of a comparison', () => {
         stacksOf(joined.charts[0] as SeriesChartModel).map(({ label, sum }) => [label, sum]),
         compared.toReversed().map(({ name, report }) => [name, report.rows[0].time]),
       );
-    }),
-  );
+    }));
 
   it('keep the look of each run, and give twelve new runs twelve colours', () => {
     const stored = Array.from({ length: 40 }, (_, i) => ({ id: `r${i}`, experiment: 'study' }));
@@ -204,7 +196,7 @@ describe('the charts of a comparison', () => {
 });
 
 describe('the answer of compared runs', () => {
-  itLong('says what a change did to each candidate of a sweep, and to the winner', () =>
+  it('says what a change did to each candidate of a sweep, and to the winner', () =>
     inProject(async (project) => {
       const sweep = (pace: number): string => `experiment study {
         train quadratic([1]) with sgd(0.5) across workers(2, computeTime: if name == "a" then 2 s else ${pace} s) for 3 steps
@@ -219,10 +211,9 @@ describe('the answer of compared runs', () => {
         reported.map(({ row }) => row.finding?.[0]),
         ['a', 'b'],
       );
-    }),
-  );
+    }));
 
-  itLong('ranks no message sizes, and names only the body that was edited', () =>
+  it('ranks no message sizes, and names only the body that was edited', () =>
     inProject(async (project) => {
       const sweep = (steps: string): string => `algorithm mine { ${steps} }
         experiment study {
@@ -248,10 +239,9 @@ describe('the answer of compared runs', () => {
         comparedRuns(inFolders).map(({ name }) => name),
         ['a/study: mine v1', 'b/study: mine v2'],
       );
-    }),
-  );
+    }));
 
-  itLong('of single points is the answer of one sweep over them', () =>
+  it('of single points is the answer of one sweep over them', () =>
     inProject(async (project) => {
       const line = (rule: string, pace: string): string =>
         `train quadratic([1], noise: 0.05) with ${rule} across workers(2, computeTime: ${pace}) for 10 steps\n repeat 4`;
@@ -271,6 +261,5 @@ describe('the answer of compared runs', () => {
       // Only the sweep can be tuned.
       const expected = sweep.answer?.text.replace(', at these learning rates', '');
       assert.equal(joinReports(comparedRuns(stored)).answer?.text.replace(/`(\w+)[^`]*`/g, '`$1`'), expected);
-    }),
-  );
+    }));
 });

@@ -5,7 +5,7 @@ import type { Network } from '../../runtime/api/network.ts';
 import { simulateAnalytic } from '../../runtime/engines/analytic.ts';
 import { schedule, type Values } from '../runtime/plugins/algorithms/algorithm.ts';
 import { topology } from '../runtime/plugins/topologies/topology.ts';
-import { itLong, sample } from '../size.ts';
+import { sample } from '../size.ts';
 
 const B = 16e9;
 const L = 150e-9;
@@ -154,7 +154,7 @@ describe('stated costs', () => {
     });
   }
 
-  itLong('multitree takes n - 1 steps on a power of two of ranks on one switch, 511 for 300', () => {
+  it('multitree takes n - 1 steps on a power of two of ranks on one switch, 511 for 300', () => {
     const steps = (nodes: number) =>
       schedule('multitree', topology('switched', { nodes }), { rule: 'untilStuck' }).stepsPerPhase;
     assert.deepEqual([2, 16, 64, 300].map(steps), [1, 15, 63, 511]);

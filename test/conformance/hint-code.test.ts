@@ -5,7 +5,7 @@ import { hintedChanges } from '../../language/fixes/hinted-changes.ts';
 import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { analyze } from '../language/marks.ts';
-import { itLong, sampleGenerated } from '../size.ts';
+import { sampleGenerated } from '../size.ts';
 import { type Arguments, argumentsIn, callOf, otherValues } from './settings/arguments.ts';
 import { EXPERIMENTS, OWN_TRIALS } from './settings/experiments.ts';
 
@@ -58,7 +58,7 @@ async function invalidProposals(kind: AnyDescriptor, args: Arguments): Promise<r
 }
 
 describe('the code in hints', () => {
-  itLong('has only valid calls of kinds', async () => {
+  it('has only valid calls of kinds', async () => {
     const calls = proposedCalls();
     assert.ok(calls.length > 30, `only ${calls.length} calls`);
     const { issues } = await analyze(calls.map((call, i) => `let v${i} = ${call}`).join('\n'));

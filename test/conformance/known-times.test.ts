@@ -7,15 +7,13 @@ import { formatQuantity } from '../../runtime/base/units/format.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
-import { itLong } from '../size.ts';
 
 const folder = new URL('../fixtures/engines/', import.meta.url);
 const analyze = createAnalyzer(builtinCatalog, async () => undefined);
-const LONG = ['auto-jump.syncline', 'flow-order.syncline', 'packet-direct.syncline'];
 
 describe('known times', () => {
   for (const file of readdirSync(folder)) {
-    (LONG.includes(file) ? itLong : it)(file, async () => {
+    it(file, async () => {
       const address = new URL(file, folder);
       const { issues, planned } = await analyze(readFileSync(address, 'utf8'), address.href);
       assert.deepEqual(issues, []);

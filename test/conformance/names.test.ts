@@ -8,7 +8,6 @@ import { LINE_WORDS, VALUE_WORDS } from '../../runtime/api/reserved-words.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { documentationRules } from '../../runtime/sdk/testing/documentation-rules.ts';
 import { analyze, expectIssues } from '../language/marks.ts';
-import { itLong } from '../size.ts';
 
 const { Grammar, parser } = createSynclineServices(EmptyFileSystem, builtinCatalog).syncline;
 
@@ -31,7 +30,7 @@ const CHOICES = builtinCatalog.kinds.flatMap(({ category, name, params }) =>
 );
 
 describe('names of the catalog', () => {
-  itLong('every choice can be written in a call, in a list, in a comparison and in brackets', () => {
+  it('every choice can be written in a call, in a list, in a comparison and in brackets', () => {
     for (const { name, param, word } of CHOICES) {
       assert.deepEqual(namesIn(`let a = ${name}(${param}: ${word})`), [name, word]);
       assert.deepEqual(namesIn(`let a = [${word}, ${word}]`), [word, word]);
@@ -44,7 +43,7 @@ describe('names of the catalog', () => {
     }
   });
 
-  itLong('every parameter and every kind can be written as a name', () => {
+  it('every parameter and every kind can be written as a name', () => {
     for (const { name, params } of builtinCatalog.kinds) {
       for (const param of Object.keys(params)) namesIn(`let a = ${name}(${param}: 1)`);
     }

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { createStream } from '../../runtime/base/random/random-stream.ts';
 import { resultOf, specOf, timeOfLine } from '../runtime/operations/collective/timed-text.ts';
-import { cases, itLong } from '../size.ts';
+import { cases } from '../size.ts';
 import { plainTopology, randomCabling, withCable } from './random-networks.ts';
 
 const WORDS = ['allreduce', 'allgather', 'alltoall', 'broadcast'];
@@ -21,7 +21,7 @@ const LANES = cubeMesh('for k in 0 ..< n { link g[a] <-> g[b] (bandwidth: 25 GB/
 
 describe('a network with one cable that is 1 % slower or faster', () => {
   for (let seed = 0; seed < N_NETWORKS; seed++) {
-    itLong(`has nearly the same times: seed ${seed}`, async () => {
+    it(`has nearly the same times: seed ${seed}`, async () => {
       const cabling = randomCabling(seed);
       for (const algorithm of ['nccl', 'best']) {
         const line = `${WORDS[(seed >> 1) % WORDS.length]} 4 MiB on plain using ${algorithm}`;
@@ -38,7 +38,7 @@ describe('a network with one cable that is 1 % slower or faster', () => {
 
 describe('a network with faster cables', () => {
   for (let seed = 0; seed < N_NETWORKS; seed++) {
-    itLong(`is not slower: seed ${seed}`, async () => {
+    it(`is not slower: seed ${seed}`, async () => {
       const cabling = randomCabling(seed);
       const random = createStream(seed, 0, 'faster');
       const factor = [1.05, 1.3, 2, 10][random.integer(4)];
@@ -71,7 +71,7 @@ describe('a cable that becomes slower', () => {
     ['allreduce 1 GiB on NET using nccl', 'mi300x(1), from: 0, to: 1'],
     ['alltoall 64 MiB on NET using best', 'fatTree(4, bandwidth: 25 GB/s), from: 16, to: 20'],
   ]) {
-    itLong(`makes no jump: ${network}`, async () => {
+    it(`makes no jump: ${network}`, async () => {
       const shares = [1, 0.99, 0.965, 0.955];
       const times: number[] = [];
       for (const share of shares)
@@ -90,7 +90,7 @@ describe('the cables of a DGX-1', () => {
     }
   });
 
-  itLong('carry them in each of many nodes', async () => {
+  it('carry them in each of many nodes', async () => {
     const pod = `${LANES}
       topology pod {
         use cubeMesh as box[5]
@@ -103,7 +103,7 @@ describe('the cables of a DGX-1', () => {
     }
   });
 
-  itLong('let a broadcast and an all-to-all reach their bounds', async () => {
+  it('let a broadcast and an all-to-all reach their bounds', async () => {
     for (const line of [
       'broadcast 1 GiB on cubeMesh using treePacking',
       'alltoall 1 GiB on cubeMesh using multipath',

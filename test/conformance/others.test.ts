@@ -6,7 +6,7 @@ import type { Category } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { documentationRules } from '../../runtime/sdk/testing/documentation-rules.ts';
 import { conformanceRulesOf } from '../../runtime/sdk/testing/rules-of.ts';
-import { itLong, sample } from '../size.ts';
+import { sample } from '../size.ts';
 
 /** These have a test file of their own. */
 const OWN: readonly Category[] = [
@@ -29,9 +29,7 @@ const kinds = builtinCatalog.kinds.filter(({ category }) => !OWN.includes(catego
 for (const kind of sample(kinds, 3)) {
   describe(`${kind.category} ${kind.name}`, () => {
     const documented = documentationRules(kind).map(({ title }) => title);
-    // The packet engine takes seconds for these rules.
-    const test = kind.name === 'packet' ? itLong : it;
-    for (const { title, check } of conformanceRulesOf(kind)) if (!documented.includes(title)) test(title, check);
+    for (const { title, check } of conformanceRulesOf(kind)) if (!documented.includes(title)) it(title, check);
   });
 }
 

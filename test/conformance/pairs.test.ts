@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { pick, SEED, seededStream } from '../seeded.ts';
-import { bySize, itLong } from '../size.ts';
+import { bySize } from '../size.ts';
 import { EXCEPTIONS } from './pairs/exceptions.ts';
 import { FEATURES, type Feature, PAIRS } from './pairs/features.ts';
 import { LISTED_FAMILIES, OTHER_FAMILIES } from './pairs/methods.ts';
@@ -45,7 +45,7 @@ const reasonOf = (violation: Violation): string | undefined =>
   Object.keys(EXCEPTIONS).find((reason) => EXCEPTIONS[reason](violation));
 
 describe('pairs of training features', () => {
-  itLong(`run or are refused, have their effect, and keep equal methods equal (seed ${SEED})`, async function () {
+  it(`run or are refused, have their effect, and keep equal methods equal (seed ${SEED})`, async function () {
     const isRequested = (SYNCLINE_PAIRS ?? SYNCLINE_PAIR_SAMPLES) !== undefined;
     if (isRequested) this.timeout(0);
     const violations: Violation[] = [];

@@ -8,7 +8,7 @@ import { createExpansion } from '../../runtime/operations/expand.ts';
 import { prepareNetwork } from '../../runtime/operations/prepare.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
-import { bySize, itLong, sample } from '../size.ts';
+import { bySize, sample } from '../size.ts';
 import { type Cabling, cablingOf, randomCabling, randomKind, SPELLINGS, spelled } from './random-networks.ts';
 
 const FIRST = (fc.readConfigureGlobal().seed ?? 0) >>> 1;
@@ -49,15 +49,12 @@ describe('a random network', () => {
   }
 
   for (const seed of seeds(bySize({ reduced: 1, complete: 2, exhaustive: 8 }))) {
-    itLong(
-      `has the same times as a body, renumbered, in parts and as a file, and in a longer sweep: seed ${seed}`,
-      async () => {
-        const cabling = randomCabling(seed);
-        const [alone] = await timesOn(cabling, seed, [SPELLINGS[0]]);
-        const [, ...times] = await timesOn(cabling, seed, [randomKind(seed), ...SPELLINGS]);
-        for (const [i, own] of times.entries()) assert.deepEqual(own, alone, SPELLINGS[i]);
-      },
-    );
+    it(`has the same times as a body, renumbered, in parts and as a file, and in a longer sweep: seed ${seed}`, async () => {
+      const cabling = randomCabling(seed);
+      const [alone] = await timesOn(cabling, seed, [SPELLINGS[0]]);
+      const [, ...times] = await timesOn(cabling, seed, [randomKind(seed), ...SPELLINGS]);
+      for (const [i, own] of times.entries()) assert.deepEqual(own, alone, SPELLINGS[i]);
+    });
   }
 
   for (const seed of sample(seeds(bySize({ reduced: 2, complete: 5, exhaustive: 26 })), 2)) {

@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { resultOf, specOf, timeOfLine } from '../runtime/operations/collective/timed-text.ts';
-import { itLong } from '../size.ts';
 import { plainTopology, randomCabling } from './random-networks.ts';
 
 const FIRST = (fc.readConfigureGlobal().seed ?? 0) >>> 1;
@@ -133,7 +132,7 @@ topology crossed {
 }`;
 
 describe('an algorithm that goes by the numbers of ranks', () => {
-  itLong('has the time of its written twin on random bodies', async () => {
+  it('has the time of its written twin on random bodies', async () => {
     const cablings = Array.from({ length: 60 }, (_, i) => randomCabling(FIRST + i));
     const isPower = ({ nRanks }: { nRanks: number }): boolean => (nRanks & (nRanks - 1)) === 0;
     const bodies = new Set([...cablings.filter(isPower).slice(0, 5), ...cablings.slice(0, 3)]);

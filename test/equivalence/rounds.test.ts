@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { ChartPoint, SeriesChartModel } from '../../runtime/api/report.ts';
 import { reportsOfText } from '../language/semantics/functions/reports-of-text.ts';
-import { itLong, sample } from '../size.ts';
+import { sample } from '../size.ts';
 
 const METHODS = `
 optimizer innerLoop(lr: positive) {
@@ -68,7 +68,7 @@ describe('local steps and an inner loop', () => {
 
   for (const length of ['for 230 rounds', 'for 203 steps', 'for 1001 B']) {
     for (const trace of ['', 'measure trace(every: 13)']) {
-      itLong(`draw and read the model of each round: ${length} ${trace}`, async () => {
+      it(`draw and read the model of each round: ${length} ${trace}`, async () => {
         const { rows, charts } = await trained(
           SAME_METHOD.replaceAll('0.05', '0.005'),
           length,
@@ -93,7 +93,7 @@ describe('local steps and an inner loop', () => {
     }
   }
 
-  itLong('do not diverge in the steps after their last round', async () => {
+  it('do not diverge in the steps after their last round', async () => {
     const [{ steps }] = (await trained('localSgd(2.1, period: 50)', 'for 999 steps')).rows;
     const rounds = Math.ceil(Number(steps) / 50) - 1;
     const [row] = (await trained('localSgd(2.1, period: 50)', `for ${4 * rounds + 2} B`)).rows;
@@ -106,7 +106,7 @@ describe('a round', () => {
     ['delayed(0.05)', (round: number) => round + 2],
     ['diloco(sgd(0.05), sgd(1), period: 5, delay: 2)', (round: number) => 5 * round + 2],
   ] as const) {
-    itLong(`of ${method} is complete when its result is applied`, async () => {
+    it(`of ${method} is complete when its result is applied`, async () => {
       const lines = ['let second = steps[bytesUploaded: 9 B]', 'chart line(x: communicationRounds, y: step)'];
       const { rows, charts } = await trained(method, 'for 3 rounds', 'measure trace', ...lines);
       for (const { steps, second, communicationRounds, bytesUploaded } of rows)
@@ -118,22 +118,21 @@ describe('a round', () => {
     });
   }
 
-  itLong('in flight does not count when a run reaches its target within a budget', async () => {
+  it('in flight does not count when a run reaches its target within a budget', async () => {
     const { rows } = await trained('delayed(0.05)', 'until loss < 0.49 within 1 rounds');
     for (const { steps, communicationRounds } of rows) assert.deepEqual([steps, communicationRounds], [3, 1]);
   });
 
-  itLong('of asynchronous workers is one update, also with local steps', () =>
+  it('of asynchronous workers is one update, also with local steps', () =>
     reportsOfText(`experiment e {
       train quadratic([1]) with method across workers(4, computeTime: 1 s, barrier: asynchronous) for 8 rounds
       vary method = [sgd(0.01), localSgd(0.01, period: 5)]
       expect steps == 8 and bytesUploaded == 8 B
-    }`),
-  );
+    }`));
 });
 
 describe('a synchronous method', () => {
-  itLong('misses a target that only the mean of its models meets', async () => {
+  it('misses a target that only the mean of its models meets', async () => {
     const { rows } = await trained('alone(0.05)', 'until loss < 1e-9 within 400 steps');
     for (const { loss, outcome } of rows) assert.deepEqual([Number(loss) < 1e-9, outcome], [true, 'missed']);
   });
@@ -141,7 +140,7 @@ describe('a synchronous method', () => {
   const methods = `${SAME_METHOD}, pairs(0.05), delayed(0.05), scaffold(0.05, period: 5), sgd(0.05),
     localSgd(0.05, period: piecewise(at: [4], values: [1, 7]), participation: 50%), diloco(sgd(0.05), sgd(1), period: 5, delay: 2)`;
   for (const limit of [200, 13]) {
-    itLong(`has the same end with and without a clock, within ${limit} steps`, async () => {
+    it(`has the same end with and without a clock, within ${limit} steps`, async () => {
       const { rows } = await trained(methods, `until loss < 0.05 within ${limit} steps`);
       const ends = rows.map(({ method, steps, loss, communicationRounds, bytesUploaded }) => ({
         method,

@@ -1,7 +1,7 @@
 /** A search against its grid, with the optimum at every position. */
 import assert from 'node:assert/strict';
 import { reportsOfText } from '../language/semantics/functions/reports-of-text.ts';
-import { bySize, itLong } from '../size.ts';
+import { bySize } from '../size.ts';
 
 /** The loss is proportional to (1 - 0.9 lr / best)^20, so `lr = best` wins. */
 const study = (nRates: number, form: string, ...lines: string[]): string => `experiment ${form}Rates {
@@ -26,7 +26,7 @@ describe('a search with seeds', () => {
   }
 
   for (const budget of [7, 10, 15]) {
-    itLong(`repeats and names the best point that it has measured in ${budget} runs`, async () => {
+    it(`repeats and names the best point that it has measured in ${budget} runs`, async () => {
       const [{ rows, searches = [] }] = await reportsOfText(study(8, 'search', `minimize loss within ${budget} runs`));
       assert.equal(searches.length, 8);
       for (const { at, best } of searches) {
@@ -43,16 +43,15 @@ describe('a search with seeds', () => {
 });
 
 describe('a search', () => {
-  itLong('chooses the smallest of tied settings, as `argmin` does', () =>
+  it('chooses the smallest of tied settings, as `argmin` does', () =>
     reportsOfText(`experiment e {
       train quadratic([1]) with sgd(lr) until loss < 0.1 within 50 steps
       search lr = [0.1, 0.6, 0.7, 0.8, 0.9, 1, 1.1]
       minimize steps
       expect lr == 0.6
-    }`),
-  );
+    }`));
 
-  itLong('compares medians if its goal is one', async () => {
+  it('compares medians if its goal is one', async () => {
     const experiment = (form: string, line: string): string => `experiment ${form}Rates {
       train quadratic([1], noise: 1) with sgd(lr) for 50 steps
       ${form} lr = [0.05, 0.1, 0.2]

@@ -4,7 +4,7 @@ import type { SummaryRecord } from '../../runtime/api/run.ts';
 import { createExperimentRun } from '../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { analyze } from '../language/marks.ts';
-import { itLong, sampleGenerated } from '../size.ts';
+import { sampleGenerated } from '../size.ts';
 import { DECLARATIONS, EQUIVALENCES, SETTINGS, type Settings, type Spelling } from './method-spellings.ts';
 
 const COMPARED = ['loss', 'wallClock', 'computeTime', 'bytesSent', 'bytesUploaded', 'bytesDownloaded'];
@@ -66,7 +66,7 @@ describe('spellings of a written method', () => {
       ({ settings }) =>
         !differsWith.some((key) => key in settings) && !spellings.some((one) => clash(one.settings ?? {}, settings)),
     );
-    itLong(`agree: ${title}`, async () => {
+    it(`agree: ${title}`, async () => {
       const differences: string[] = [];
       for (const { name, settings } of sampleGenerated(pairs, { reduced: 80, complete: 80 }, 5 * i)) {
         const records = (await recordsOf(spellings, settings)) ?? [];

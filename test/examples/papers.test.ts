@@ -10,7 +10,7 @@ import { createOverride } from '../../language/override.ts';
 import type { Metrics } from '../../runtime/api/run.ts';
 import { createExperimentRun } from '../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
-import { itLong, sample } from '../size.ts';
+import { sample } from '../size.ts';
 
 const FOLDER = 'examples/papers';
 
@@ -72,12 +72,12 @@ describe('published experiments', () => {
     }
   });
 
-  itLong('momentum: the best one without delay fails with late gradients', async () => {
+  it('momentum: the best one without delay fails with late gradients', async () => {
     const [inTime, late] = await run('momentum', { late: '[0, 16]', mu: 0.95, steps: 300 });
     assert(inTime.loss! < 0.5 && late.loss! > 2, `${inTime.loss}, ${late.loss}`);
   });
 
-  itLong('feedback: the last layer aligns with the random weights if its weights decay', async () => {
+  it('feedback: the last layer aligns with the random weights if its weights decay', async () => {
     const rule = '[backpropagation, randomFeedback, decayFirst]';
     const [own, random, decaying] = await run('feedback', { rule, epochs: 6, hidden: 300 });
     assert(decaying.alignment! > random.alignment! + 0.1, `${random.alignment}, ${decaying.alignment}`);

@@ -14,7 +14,6 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
 import { withFaultsAsFindings } from '../../runtime/sdk/validation/faults-as-findings.ts';
 import { bundle, hostFromBundles } from '../bundles.ts';
-import { IS_REDUCED, itLong } from '../size.ts';
 
 const FOLDER = 'examples/plugins';
 const config = readConfig(path.resolve(FOLDER, 'syncline.config.json'));
@@ -40,10 +39,8 @@ describe('examples with plugins', () => {
 
   it('have a valid configuration', () => assert.deepEqual(config.problems, []));
 
-  for (const file of IS_REDUCED
-    ? ['moebius.syncline']
-    : readdirSync(FOLDER).filter((name) => name.endsWith('.syncline'))) {
-    itLong(`${file} has no errors, runs, and its claims hold`, async () => {
+  for (const file of readdirSync(FOLDER).filter((name) => name.endsWith('.syncline'))) {
+    it(`${file} has no errors, runs, and its claims hold`, async () => {
       const text = readFileSync(path.join(FOLDER, file), 'utf8');
       const { issues, planned } = await createAnalyzer(catalog)(text, `file:///${file}`);
       assert.deepEqual(

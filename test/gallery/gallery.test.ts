@@ -6,7 +6,7 @@ import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
 import { analyzedExample } from '../examples/analyzed-example.ts';
-import { itLong, sampleGenerated } from '../size.ts';
+import { sampleGenerated } from '../size.ts';
 import { codeHash, expectationsOf, FIRST_TEST_SEED, isLong, locate, withoutSpaces } from './experiments.ts';
 import { overviewTable } from './overview.ts';
 import { claimsOf, galleryFiles } from './page.ts';
@@ -40,7 +40,7 @@ async function runAgain(paper: Paper, name: ExperimentName): Promise<StoredRuns>
 }
 
 describe('the gallery', () => {
-  itLong('has the numbers and figures of the stored runs', () => {
+  it('has the numbers and figures of the stored runs', () => {
     for (const [file, text] of galleryFiles()) assert.equal(readFileSync(file, 'utf8'), text, 'run `npm run docs`');
   });
 
@@ -97,7 +97,7 @@ describe('the gallery', () => {
   const short = quoted.filter(({ paper, name }) => !isLong(locate(paper, name)));
 
   for (const { paper, name } of sampleGenerated(short, { reduced: 12, complete: 12 })) {
-    itLong(`${paper.example}: \`${name}\` gives the stored results, and its claims hold`, async () => {
+    it(`${paper.example}: \`${name}\` gives the stored results, and its claims hold`, async () => {
       const stored = readRuns(paper);
       const runs = await runAgain(paper, name);
       // Compared as printed, because the last digits of a long run depend on the JavaScript engine.

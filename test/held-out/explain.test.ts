@@ -9,7 +9,6 @@ import { specAt } from '../../runtime/operations/point-answer.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { trainingLimitations, trainingText } from '../../runtime/report/explanation/training/training-text.ts';
 import { sweepHere } from '../runtime/operations/explain/sweep-here.ts';
-import { itLong } from '../size.ts';
 import { analyzerOf, assertClose, planned, run, textOf } from './project.ts';
 
 async function planOf(training: string): Promise<RerunPlan> {
@@ -29,7 +28,7 @@ const wide = (lr: unknown): string =>
   `leastSquares(gaussianRegression(samples: 40, features: 36, noise: 1)) with sgd(${lr}) for 1000 steps`;
 
 describe('the explanation of a training with test samples', () => {
-  itLong('names a change that overfits, and does not lead with it', async () => {
+  it('names a change that overfits, and does not lead with it', async () => {
     const found = await explained(wide(0.02));
     const harmful = found.changes.find(({ list, testHarm }) => list && testHarm);
     assert.ok(harmful?.testHarm && 'value' in harmful.edits[0]);
@@ -43,7 +42,7 @@ describe('the explanation of a training with test samples', () => {
     assert.match(trainingLimitations(found).join(), /test samples took part/);
   });
 
-  itLong('does not lead with a large relative harm to a model that is far better than a constant', async () => {
+  it('does not lead with a large relative harm to a model that is far better than a constant', async () => {
     const shorter = (lr: unknown): string => wide(lr).replace('1000 steps', '500 steps');
     const [{ edits, list }] = (await explained(shorter(0.02))).changes;
     assert.ok(list && 'value' in edits[0]);
@@ -52,7 +51,7 @@ describe('the explanation of a training with test samples', () => {
     assert.ok(after < 1.5 * before, `from ${before} to ${after}`);
   });
 
-  itLong('lowers the test loss if a chart asks for it', async () => {
+  it('lowers the test loss if a chart asks for it', async () => {
     const { metric, loss, changes, leadingList } = await explained(`${wide(0.3)}\nchart line(x: step, y: testLoss)`);
     assert.deepEqual([metric, leadingList], ['testLoss', 'learning']);
     assert.ok(Number(changes[0].loss) < Number(loss) / 2);
@@ -81,7 +80,7 @@ describe('the explanation of a training with test samples', () => {
     );
   });
 
-  itLong('offers Apply only for changes that keep the task', async () => {
+  it('offers Apply only for changes that keep the task', async () => {
     const training = `softmaxRegression(iris) with sgd(0.1) across workers(4, corrupted: 25%, attack: signFlip, stragglers: 1, compressor: topK(50%), computeTime: 1 ms)
       on switched(4, bandwidth: 1 Gbps, latency: 1 ms) using ring for 9 steps`;
     const { changes, trainingId } = await planOf(training);

@@ -5,7 +5,6 @@ import { createAnalyzer } from '../../language/analyze.ts';
 import { notesOf } from '../../runtime/base/notes/note.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { zip } from '../runtime/plugins/datasets/zip.ts';
-import { itLong } from '../size.ts';
 import { run, tableOf } from './project.ts';
 
 /** The labels 1, 2 and 4 take turns, so three workers get one each from `split: dealt`. */
@@ -128,7 +127,7 @@ describe('the same samples from every source', () => {
     ],
   ];
   for (const [problem, workers, codes, nNotes] of STUDIES) {
-    itLong(`agree in ${problem} ${workers}`, async () => {
+    it(`agree in ${problem} ${workers}`, async () => {
       const expected = await outcomeOf(problem.replaceAll('DATA', TABLE), workers);
       assert.deepEqual([expected.codes, expected.notes.length], [codes, nNotes]);
       for (const source of SOURCES) {

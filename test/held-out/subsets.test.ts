@@ -5,7 +5,6 @@ import { notesOf } from '../../runtime/base/notes/note.ts';
 import { createStream } from '../../runtime/base/random/random-stream.ts';
 import { partitionOf, rowsOfWorker } from '../../runtime/training/methods/data/partition.ts';
 import { clearDifference } from '../../runtime/training/methods/data/resemblance.ts';
-import { itLong } from '../size.ts';
 import { checked, planned, run } from './project.ts';
 
 const tableOf = (header: string, rowAt: (i: number) => readonly unknown[]): string =>
@@ -81,7 +80,7 @@ describe('samples that are chosen by position', () => {
     });
   }
 
-  itLong('are reported by chance in fewer than one of 100 random tables', () => {
+  it('are reported by chance in fewer than one of 100 random tables', () => {
     const random = createStream(1, 0, 'tables');
     let nReported = 0;
     const nTables = 600;

@@ -1,7 +1,6 @@
 /** Copies of the labels, marks in single precision, and the kinds of written losses on a table. */
 import assert from 'node:assert/strict';
 import { readDataTable } from '../../runtime/base/files/data-table/read-data-table.ts';
-import { itLong } from '../size.ts';
 import { checked, planned, run } from './project.ts';
 
 const tableOf = (header: string, rowAt: (i: number) => readonly unknown[]): string =>
@@ -56,7 +55,7 @@ describe('a written loss on real labels', () => {
     ['mean((r / y) ^ 2)', 'regression loss'],
     ['mean(exp(r + y + 1) - y * (r + y - 1))', 'regression loss'],
   ]) {
-    itLong(`${loss} is a ${kind}`, async () => {
+    it(`${loss} is a ${kind}`, async () => {
       const experiment = await planned(
         'own(fromCsv("./t.csv")) with sgd(0.1) for 1 steps',
         FILES,
@@ -67,20 +66,17 @@ describe('a written loss on real labels', () => {
   }
 
   for (const labels of ['real', 'standardized']) {
-    itLong(
-      `is ranked against a squared error of ${labels} labels with a caution only if it grows otherwise`,
-      async () => {
-        const declarations = problemOf('absolute', 'mean(abs(r))') + problemOf('squared', 'mean(r ^ 2) / 2');
-        const data = `fromCsv("./t.csv", labels: ${labels})`;
-        async function warns(first: string, other: string): Promise<boolean> {
-          const training = `p with sgd(0.1) for 5 steps\nvary p = [${first}(${data}), ${other}(${data})]`;
-          const { report } = run(await planned(training, FILES, declarations));
-          return JSON.stringify(report).includes('training/mixed-losses');
-        }
-        assert.equal(await warns('absolute', 'leastSquares'), true);
-        assert.equal(await warns('absolute', 'squared'), true);
-        assert.equal(await warns('squared', 'leastSquares'), false);
-      },
-    );
+    it(`is ranked against a squared error of ${labels} labels with a caution only if it grows otherwise`, async () => {
+      const declarations = problemOf('absolute', 'mean(abs(r))') + problemOf('squared', 'mean(r ^ 2) / 2');
+      const data = `fromCsv("./t.csv", labels: ${labels})`;
+      async function warns(first: string, other: string): Promise<boolean> {
+        const training = `p with sgd(0.1) for 5 steps\nvary p = [${first}(${data}), ${other}(${data})]`;
+        const { report } = run(await planned(training, FILES, declarations));
+        return JSON.stringify(report).includes('training/mixed-losses');
+      }
+      assert.equal(await warns('absolute', 'leastSquares'), true);
+      assert.equal(await warns('absolute', 'squared'), true);
+      assert.equal(await warns('squared', 'leastSquares'), false);
+    });
   }
 });

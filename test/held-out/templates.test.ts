@@ -8,7 +8,7 @@ import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { createExpansion } from '../../runtime/operations/expand.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { explainHere } from '../runtime/operations/explain/sweep-here.ts';
-import { IS_EXHAUSTIVE, itLong } from '../size.ts';
+import { IS_EXHAUSTIVE } from '../size.ts';
 import { analyzerOf, run } from './project.ts';
 
 const FILES = Object.fromEntries(
@@ -39,7 +39,7 @@ function answerOf({ comparison }: ExperimentReport, label?: string) {
 
 describe('the leading change of a template', () => {
   for (const name of IS_EXHAUSTIVE ? TRAININGS : QUICK) {
-    itLong(`does not worsen the answer of ${name}`, async () => {
+    it(`does not worsen the answer of ${name}`, async () => {
       const text = FILES[name];
       const { planned } = await services.analyze(text, uri);
       assert.ok(planned);

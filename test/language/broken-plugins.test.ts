@@ -12,7 +12,7 @@ import { withFaultsAsFindings } from '../../runtime/sdk/validation/faults-as-fin
 import { guarded } from '../../runtime/sdk/validation/guard.ts';
 import { PendingCall } from '../../runtime/sdk/validation/pending-call.ts';
 import plugin from '../released/f1900d1/plugin/all.ts';
-import { itLong, sample, sampleGenerated } from '../size.ts';
+import { sample, sampleGenerated } from '../size.ts';
 import { readMarks } from './marks.ts';
 
 const FILE = path.resolve('test/released/f1900d1/plugin/all.syncline');
@@ -110,7 +110,6 @@ describe('a plugin whose call continues in the background', () => {
     Object.entries(kind).flatMap(([name, value]) => (typeof value === 'function' ? [{ kind, name }] : [])),
   );
   for (const { kind, name } of sampleGenerated(methods, { reduced: 40, complete: 20 }))
-    itLong(`causes no error in \`${name}\` of \`${kind.name}\``, async () =>
-      assert.deepEqual(await faultsOf(KINDS.map((one) => (one === kind ? { ...one, [name]: pending } : one))), []),
-    );
+    it(`causes no error in \`${name}\` of \`${kind.name}\``, async () =>
+      assert.deepEqual(await faultsOf(KINDS.map((one) => (one === kind ? { ...one, [name]: pending } : one))), []));
 });

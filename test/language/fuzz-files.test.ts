@@ -6,14 +6,14 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { anyText } from '../any-text.ts';
-import { cases, itLong } from '../size.ts';
+import { cases } from '../size.ts';
 import { assertAnswered, assertReadsWell, captureConsoleErrors, createFuzzedEditor, SEED } from './fuzz-assertions.ts';
 import { mutated, mutatedOwn, place, word } from './mutations.ts';
 
 describe('random changes of files', () => {
   const said = captureConsoleErrors();
 
-  itLong('check: changed files have valid issues', async () => {
+  it('check: changed files have valid issues', async () => {
     await fc.assert(
       fc.asyncProperty(mutatedOwn, async (text) => {
         said.length = 0;
@@ -37,18 +37,15 @@ describe('random changes of files', () => {
     );
   });
 
-  itLong(
-    'check without background work, completion and hover: a valid answer at any position of changed files',
-    async () => {
-      const answer = createFuzzedEditor();
-      await fc.assert(
-        fc.asyncProperty(mutated, place, async (text, at) => {
-          said.length = 0;
-          await answer(text, at);
-          assert.deepEqual(said, []);
-        }),
-        { seed: SEED, numRuns: cases(150) },
-      );
-    },
-  );
+  it('check without background work, completion and hover: a valid answer at any position of changed files', async () => {
+    const answer = createFuzzedEditor();
+    await fc.assert(
+      fc.asyncProperty(mutated, place, async (text, at) => {
+        said.length = 0;
+        await answer(text, at);
+        assert.deepEqual(said, []);
+      }),
+      { seed: SEED, numRuns: cases(150) },
+    );
+  });
 });

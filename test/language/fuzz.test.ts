@@ -6,7 +6,7 @@ import { EmptyFileSystem, URI } from 'langium';
 import type { SynclineAstType } from '../../language/generated/ast.ts';
 import { createSynclineServices } from '../../language/module.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
-import { bySize, itLong } from '../size.ts';
+import { bySize } from '../size.ts';
 import { assertAnswered, assertReadsWell, captureConsoleErrors, SEED } from './fuzz-assertions.ts';
 import { analyze } from './marks.ts';
 import { mutatedSnippet } from './mutations.ts';
@@ -26,7 +26,7 @@ describe('random changes of programs', () => {
     assert.ok(faults.some((text) => text.includes('An error occurred during validation')));
   });
 
-  itLong('parser: changed short programs have a syntax tree', () => {
+  it('parser: changed short programs have a syntax tree', () => {
     const numRuns = bySize({ reduced: 1_500, complete: 2_000, exhaustive: 100_000 });
     const { syncline } = createSynclineServices(EmptyFileSystem, builtinCatalog);
     let nRead = 0;
@@ -55,7 +55,7 @@ describe('random changes of programs', () => {
     assert.ok(nRead > 0.05 * numRuns && nRead < 0.9 * numRuns, `${nRead}`);
   });
 
-  itLong('check: changed short programs have valid issues', async () => {
+  it('check: changed short programs have valid issues', async () => {
     let nRuns = 0;
     /** A tenth of the texts occur again, and the result of the check only depends on the text. */
     const seen = new Set<string>();

@@ -18,7 +18,6 @@ import { createExpansion } from '../../runtime/operations/expand.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { bundle } from '../bundles.ts';
-import { itLong } from '../size.ts';
 
 const N = 1100;
 
@@ -62,7 +61,7 @@ describe('a large data file', () => {
     assert.equal(createExpansion(here).specAt(0, 0).id, createExpansion(there).specAt(0, 0).id);
   });
 
-  itLong('gives threads the same results, which say what was taken', async () => {
+  it('gives threads the same results, which say what was taken', async () => {
     const experiment = await experimentIn('here');
     const alone = [...runExperiment(experiment, builtinCatalog)].map(encodeRecord).join('');
     assert.match(alone, /data: 880 training and 220 test samples of 64 x 64 numbers, 2 classes/);

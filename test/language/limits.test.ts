@@ -1,7 +1,7 @@
 /** Limits on what the parser reads. Behind a limit, the rest of the file keeps its meaning. */
 
 import assert from 'node:assert/strict';
-import { itLong, sample } from '../size.ts';
+import { sample } from '../size.ts';
 import { analyze, expectIssues } from './marks.ts';
 
 const codes = async (text: string): Promise<string[]> => (await analyze(text)).issues.map(({ code }) => code);
@@ -52,7 +52,7 @@ describe('limits of nesting and length', () => {
       }
     });
 
-  itLong('lines and items have no limit', async () => {
+  it('lines and items have no limit', async () => {
     const powers = Array.from({ length: 300 }, (_, i) => `let p${i} = 2 ^ ${i % 9} + 3 ^ 2 - -1\n`).join('');
     const sum = `let squares = ${Array.from({ length: 300 }, (_, i) => `${i} ^ 2`).join(' + ')}\n`;
     const list = `let all = [${Array.from({ length: 20_000 }, (_, i) => i).join(', ')}]\n`;

@@ -5,7 +5,6 @@
  */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { itLong } from '../size.ts';
 import { analyze, expectIssues } from './marks.ts';
 
 /** The rows of the list, and the test for each. */
@@ -195,7 +194,7 @@ describe('wrong configurations', () => {
                                                                       ^^^^^^^ value/range must be above 0 B/s
     `));
 
-  itLong('a network file that is missing, invalid, disconnected or too large', () =>
+  it('a network file that is missing, invalid, disconnected or too large', () =>
     expectIssues(`
       topology a = fromFile("missing.json", bandwidth: 4 GB/s)
                             ^^^^^^^^^^^^^^ file/not-found there is no file \`missing.json\` for \`file\` of \`fromFile\`
@@ -217,8 +216,7 @@ describe('wrong configurations', () => {
                             ^^^^^^^^^^^^^ file/too-large may be at most 32 MiB, found 33 MiB
       topology j = fromFile("pair.json", bandwidth: -4 GB/s)
                                                     ^^^^^^^ value/range must be at least 0 B/s, found -4 GB/s
-    `),
-  );
+    `));
 
   it('an algorithm file with an invalid step, and parameters that have no effect on the format of a file', () =>
     expectIssues(`

@@ -17,7 +17,6 @@ import { FOLDS } from '../../runtime/base/expr/folds.ts';
 import { FUNCTIONS } from '../../runtime/base/expr/functions.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { inFolder } from '../cli/call-cli.ts';
-import { itLong } from '../size.ts';
 import { complete, documentOf } from './editor/editor-harness.ts';
 
 const entries = entriesOf(builtinCatalog);
@@ -51,7 +50,7 @@ async function acceptedNames(): Promise<string[]> {
 }
 
 describe('names that the checker accepts', () => {
-  itLong('are all known to `describe`', async () => {
+  it('are all known to `describe`', async () => {
     const params = kinds.flatMap((kind) => Object.entries(kind.params).map(([name, param]) => ({ ...param, name })));
     const names = new Set([
       ...(await acceptedNames()),

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { createOverride, SettingError } from '../../language/override.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
-import { itLong } from '../size.ts';
 
 const override = createOverride(builtinCatalog);
 
@@ -117,7 +116,7 @@ describe('override', () => {
     });
   });
 
-  itLong('maps every character outside of a value to its original position', () => {
+  it('maps every character outside of a value to its original position', () => {
     const values = fc.constantFrom('1', '123456', '[1, 2,\n3]', '1 .. 9', 'sizes', '64 MiB');
     fc.assert(
       fc.property(values, values, fc.nat(FILE.length * 2), (size, bw, at) => {

@@ -6,7 +6,6 @@ import { readReport } from '../../runtime/base/records/report-schema.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
-import { itLong } from '../size.ts';
 import { anyExperimentOf } from './experiment-of.ts';
 import { expectIssues } from './marks.ts';
 
@@ -21,7 +20,7 @@ async function reportOf(...claims: string[]): Promise<ExperimentReport> {
 describe('a comparison over seeds', () => {
   const [CLOSE, CLEAR] = ['loss[n: 101] < loss[n: 100]', 'loss[n: 100] < loss[n: 10]'];
 
-  itLong('has the interval of the paired t-test, and keeps its verdict within the noise', async () => {
+  it('has the interval of the paired t-test, and keeps its verdict within the noise', async () => {
     const report = await reportOf(CLOSE, CLEAR, 'loss[n: 10] / loss[n: 100] > 1.1', 'median(loss) < 5');
     const [close, clear, ratio, median] = report.expectations;
     const lossesAt = (n: number): number[] => report.rows.filter((row) => row.n === n).map(({ loss }) => Number(loss));

@@ -7,7 +7,6 @@ import { documentsNaming } from '../../language/data-files.ts';
 import { createSynclineServices } from '../../language/module.ts';
 import { planDocument } from '../../language/plan-request.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
-import { itLong } from '../size.ts';
 
 function editorServices() {
   const connection = createConnection(
@@ -40,7 +39,7 @@ describe('a data file that takes long to read', () => {
     assert.match(JSON.stringify((await answer).planned), /1,x/);
   });
 
-  itLong('is read again if it is a trace that changes meanwhile', async () => {
+  it('is read again if it is a trace that changes meanwhile', async () => {
     const services = editorServices();
     const { shared } = services;
     const { DocumentBuilder, FileSystemProvider, LangiumDocumentFactory, LangiumDocuments } = shared.workspace;

@@ -7,7 +7,7 @@ import { bundle } from '../bundles.ts';
 import { inFolder } from '../cli/call-cli.ts';
 import { RINGS } from '../cli/sample-files.ts';
 import { HANG_LIMIT } from '../hang-limit.ts';
-import { itLong, sample } from '../size.ts';
+import { sample } from '../size.ts';
 
 const library = bundle('library.cjs');
 let { chartSvg, check, explain, formatQuantity, run, SynclineError, sweep } = {} as typeof import('syncline');
@@ -24,7 +24,7 @@ describe('the library', () => {
     ({ chartSvg, check, explain, formatQuantity, run, SynclineError, sweep } = await import('syncline'));
   });
 
-  itLong('explains a point with progress, and can be cancelled', async () => {
+  it('explains a point with progress, and can be cancelled', async () => {
     const counts: number[] = [];
     const { points } = await explain(SHORT_SWEEP, { point: 2, onProgress: ({ done }) => counts.push(done) });
     assert.deepEqual([points[0].axes, points[0].limitingLinks[0].bytes], [{ n: 4 }, 1.5 * 2 ** 20]);
@@ -34,7 +34,7 @@ describe('the library', () => {
     await assert.rejects(cancelled, { name: 'AbortError' });
   });
 
-  itLong('runs parameters that are named like properties of objects', async () => {
+  it('runs parameters that are named like properties of objects', async () => {
     for (const name of sample(['prototype', 'constructor', '__proto__'], 3)) {
       const text = `optimizer pulled(${name}: positive = 0.1) { x = x - ${name} * gradient }
         experiment e { train quadratic([1, 4]) with pulled(${name}: 0.2) for 20 steps }`;
@@ -52,7 +52,7 @@ describe('the library', () => {
     );
   });
 
-  itLong('returns the results that the command line prints, for a text and for a file', () =>
+  it('returns the results that the command line prints, for a text and for a file', () =>
     inFolder({ 'rings.syncline': RINGS }, async ({ path: cwd, call }) => {
       const set = { size: ['1 MiB', '3 MiB'] };
       const { stdout } = await call(['run', 'rings.syncline', '--set', 'size=[1 MiB, 3 MiB]', '--format', 'json']);
@@ -64,10 +64,9 @@ describe('the library', () => {
         assert.deepEqual(report, { ...printed, origin: { ...printed.origin, syncline, file } });
         assert.deepEqual(issues, []);
       }
-    }),
-  );
+    }));
 
-  itLong('returns runs as they finish, and stops when the loop is left', async () => {
+  it('returns runs as they finish, and stops when the loop is left', async () => {
     const seen: unknown[] = [];
     for await (const { row, done, total } of sweep<{ n: number; time: number }>(SWEEP, { jobs: 1 })) {
       seen.push([row?.n, row?.time, done, total]);
@@ -80,7 +79,7 @@ describe('the library', () => {
     ]);
   });
 
-  itLong('rejects with the reason of the signal', async () => {
+  it('rejects with the reason of the signal', async () => {
     const reason = new Error('enough');
     await assert.rejects(run(SWEEP, { signal: AbortSignal.abort(reason) }), reason);
     const controller = new AbortController();
@@ -90,7 +89,7 @@ describe('the library', () => {
     await assert.rejects(abortAtFirstRun(), reason);
   });
 
-  itLong('rejects with the reason if nothing can run', async () => {
+  it('rejects with the reason if nothing can run', async () => {
     const refused = async (source: string, options = {}) => {
       const error = await run(source, options).then(
         () => undefined,
@@ -109,37 +108,34 @@ describe('the library', () => {
     );
   });
 
-  itLong('lets a program end although its process for runs is still open', () => {
+  it('lets a program end although its process for runs is still open', () => {
     const program = `require(${JSON.stringify(library)}).run(${JSON.stringify(RINGS)}).then(([{ rows }]) => console.log(rows.length))`;
     const stdout = execFileSync(process.execPath, ['-e', program], { encoding: 'utf8', timeout: HANG_LIMIT });
     assert.equal(stdout, '4\n');
   });
 
   for (const flags of [['-e'], ['--input-type=module', '--eval']])
-    itLong(
-      `does not repeat the script of \`node ${flags.join(' ')}\` for a plugin, which takes a written schedule`,
-      () => {
-        const text = `schedule halved { result = 0.5 }
+    it(`does not repeat the script of \`node ${flags.join(' ')}\` for a plugin, which takes a written schedule`, () => {
+      const text = `schedule halved { result = 0.5 }
         experiment e { train quadratic([1]) with paced(0.5, schedule: halved) for 1 steps }`;
-        const plugins = [path.resolve('test/released/e900570a/plugin/paced.mjs')];
-        // A repeated script ends at once, so that a failure starts no chain of processes.
-        const program = `if (process.send) process.exit(3);
+      const plugins = [path.resolve('test/released/e900570a/plugin/paced.mjs')];
+      // A repeated script ends at once, so that a failure starts no chain of processes.
+      const program = `if (process.send) process.exit(3);
         import(${JSON.stringify(pathToFileURL(library))})
           .then((library) => library.default.run(${JSON.stringify(text)}, ${JSON.stringify({ plugins })}))
           .then(([{ rows }]) => console.log(String(rows[0].distance)))`;
-        const stdout = execFileSync(process.execPath, [...flags, program], { encoding: 'utf8', timeout: HANG_LIMIT });
-        // This optimizer takes the tanh of the gradient.
-        assert.ok(Math.abs(Number(stdout) - (1 - Math.tanh(1) / 4)) < 1e-12, stdout);
-      },
-    );
+      const stdout = execFileSync(process.execPath, [...flags, program], { encoding: 'utf8', timeout: HANG_LIMIT });
+      // This optimizer takes the tanh of the gradient.
+      assert.ok(Math.abs(Number(stdout) - (1 - Math.tanh(1) / 4)) < 1e-12, stdout);
+    });
 
-  itLong('draws charts, and writes quantities with units', async () => {
+  it('draws charts, and writes quantities with units', async () => {
     const [{ charts }] = await run(RINGS.replace(/}\s*$/, '  chart line(x: size, y: time, title: "Growing rings")\n}'));
     assert.match(chartSvg(charts[0]), /^<svg .*>Growing rings</s);
     assert.equal(formatQuantity(24.5e9, 'B/s'), '24.5 GB/s');
   });
 
-  itLong('accepts plugins', async () => {
+  it('accepts plugins', async () => {
     const [{ rows }] = await run('examples/plugins/moebius.syncline', {
       plugins: [path.resolve('examples/plugins/moebius.ts')],
       quick: true,

@@ -4,7 +4,7 @@ import type { Note } from '../../runtime/api/note.ts';
 import type { Statement } from '../../runtime/api/statement.ts';
 import type { AnswerCell, AnswerTable } from '../../runtime/report/overview/answer-table.ts';
 import { pick, seededStream } from '../seeded.ts';
-import { bySize, itLong } from '../size.ts';
+import { bySize } from '../size.ts';
 import { judge, type Review, type Submission } from './judge.ts';
 import { type Study, studyOf } from './studies.ts';
 import { submit } from './submit.ts';
@@ -81,14 +81,14 @@ describe('the referee', () => {
     });
   }
 
-  itLong('leaves at most 5 % of the answering sentences unchecked', async () => {
+  it('leaves at most 5 % of the answering sentences unchecked', async () => {
     for (let index = 0; index < N_STUDIES; index++) await reviewOf(index);
     const unchecked = reviews.flatMap((one) => one.unchecked);
     const nAnswers = reviews.reduce((sum, one) => sum + one.nAnswers, 0);
     assert.ok(unchecked.length <= 0.05 * nAnswers, unchecked.join('\n'));
   });
 
-  itLong('finds no row of a timed grid that beats its named winner', async () => {
+  it('finds no row of a timed grid that beats its named winner', async () => {
     for (let index = 0; index < bySize({ reduced: 0, complete: 6, exhaustive: 60 }); index++)
       await review(timedGrid(index));
   });

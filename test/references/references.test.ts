@@ -18,24 +18,10 @@ import { createReport } from '../../runtime/report/create-report.ts';
 import { missingSets, withRivalSets } from '../../runtime/report/explanation/gap-reason.ts';
 import { analyze } from '../language/marks.ts';
 import { explainHere } from '../runtime/operations/explain/sweep-here.ts';
-import { itLong } from '../size.ts';
 import { assertReference } from './assert-reference.ts';
 import { reportsText } from './report-text.ts';
 
 const MAX_LISTED = 12;
-const LONG = [
-  'closedForm',
-  'slowReductions',
-  'enginesDisagree',
-  'outOfMemory',
-  'networks',
-  'ringScaling',
-  'learningRate',
-  'moreWorkers',
-  'timeToTarget',
-  'stragglers',
-  'epsilon',
-];
 
 function describeReferences(
   subject: string,
@@ -51,7 +37,7 @@ function describeReferences(
       file = planned;
     });
     for (const [index, name] of names.entries())
-      (LONG.includes(name) || subject === 'trainings' ? itLong : it)(name, async () =>
+      it(name, async () =>
         assertReference(`${subject}/${name}`, await textOf(file.plan.experiments[index], file, source)),
       );
 

@@ -9,7 +9,7 @@ import path from 'node:path';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import * as author from '../../runtime/sdk/plugin.ts';
 import { type Folder, inFolder } from '../cli/call-cli.ts';
-import { itLong, sample } from '../size.ts';
+import { sample } from '../size.ts';
 import {
   contains,
   hasAll,
@@ -30,7 +30,7 @@ function storedResults({ folder, before, printed }: Release): void {
     }
   });
 
-  itLong('a run accepts stored results and the stored cache', () =>
+  it('a run accepts stored results and the stored cache', () =>
     inFolder({}, async (place) => {
       cpSync(`${folder}/results`, place.path, { recursive: true });
       const store = { folder: path.join(place.path, 'cache'), limit: 1e9 };
@@ -39,8 +39,7 @@ function storedResults({ folder, before, printed }: Release): void {
         { store },
       );
       assert.equal(code, 0, stderr);
-    }),
-  );
+    }));
 }
 
 describe('compatibility with version 0.3.0', () => {
@@ -48,10 +47,9 @@ describe('compatibility with version 0.3.0', () => {
   const { folder, before, printed } = release;
   const kinds = readdirSync(`${folder}/kinds`).map((file) => `kinds/${file}`);
   for (const file of sample(['statements.syncline', 'own-names.syncline', ...kinds], 4))
-    itLong(`${file}: its claims hold`, () => printed(0, 'test', file));
-  itLong('a plugin can define a parallel layout', () =>
-    printed(0, 'test', '--plugin', './plugin/division.ts', 'plugin/division.syncline'),
-  );
+    it(`${file}: its claims hold`, () => printed(0, 'test', file));
+  it('a plugin can define a parallel layout', () =>
+    printed(0, 'test', '--plugin', './plugin/division.ts', 'plugin/division.syncline'));
   it('parameters keep their order', () => keepsOrder(JSON.parse(before('parameters.json'))));
   storedResults(release);
 
@@ -72,7 +70,7 @@ describe('compatibility with version 0.4.0', () => {
   const { before, printed } = release;
   const offered = JSON.parse(before('offered.json'));
   for (const file of sample(['methods.syncline', 'plans.syncline'], 2))
-    itLong(`${file}: its claims hold`, () => printed(0, 'test', file));
+    it(`${file}: its claims hold`, () => printed(0, 'test', file));
   it('parameters keep their order', () => keepsOrder(offered.kinds));
   storedResults(release);
 
@@ -99,7 +97,7 @@ describe('compatibility with e4844ecf', () => {
   const { before, printed } = release;
   const offered = JSON.parse(before('offered.json'));
   for (const file of sample(['methods.syncline', 'fabrics.syncline'], 2))
-    itLong(`${file}: its claims hold`, () => printed(0, 'test', file));
+    it(`${file}: its claims hold`, () => printed(0, 'test', file));
   it('parameters keep their order', () => keepsOrder(offered.kinds));
   keepsCommandsAndSettings(offered.names);
   storedResults(release);
@@ -129,7 +127,7 @@ describe('compatibility with version 0.5.0', () => {
     assert.ok(Math.abs(rows[0].best - 0.999 ** 2000) < 1e-3);
   });
 
-  itLong("a plugin's metric with a name that is now built in gets no warning", async () => {
+  it("a plugin's metric with a name that is now built in gets no warning", async () => {
     const check = ['check', '--plugin', './plugin/held-out.mjs', 'plugin/own.syncline', '--format', 'github'];
     assert.doesNotMatch(await printed(0, ...check), /::warning/);
   });
@@ -186,18 +184,18 @@ describe('compatibility with version 0.6.0', () => {
   const offered = JSON.parse(before('offered.json'));
   const { killed, data, changed, sweep } = offered.ids;
   for (const file of sample(['graphs.syncline', 'studies.syncline'], 2))
-    itLong(`${file}: its claims hold`, () => printed(0, 'test', '--jobs', '1', file));
+    it(`${file}: its claims hold`, () => printed(0, 'test', '--jobs', '1', file));
   it('parameters keep their order', () => keepsOrder(offered.kinds));
   it('plugins can import every name', () => hasAll(offered.names['./plugin'], Object.keys(author)));
   keepsCommandsAndSettings(offered.names);
 
-  itLong('plugins can state directions and uploads', async () => {
+  it('plugins can state directions and uploads', async () => {
     const args = ['run', 'plugin/fields.syncline', '--plugin', './plugin/fields.mjs', '--jobs', '1'];
     const { directions } = JSON.parse(await printed(0, ...args, '--format', 'json'));
     contains(directions, { plainError: 'higher', plainScore: 'lower' }, 'directions');
   });
 
-  itLong('plugins can have fields of their own, and can return the step that they have applied', async () => {
+  it('plugins can have fields of their own, and can return the step that they have applied', async () => {
     // The steps of `warm` are 0, 0.05 and three times 0.1.
     for (const [name, loss] of Object.entries({ warm: (0.95 * 0.9 ** 3) ** 2 / 2, display: 0.9 ** 10 })) {
       const args = ['run', `own-fields/${name}.syncline`, '--plugin', `./own-fields/${name}.mjs`, '--format', 'json'];
@@ -230,7 +228,7 @@ describe('compatibility with version 0.6.0', () => {
       contains(await json('runs', 'show', killed), { rows: [{ steps: 3 }], unfinished: [{}] }, 'killed');
     }));
 
-  itLong('stored runs are repeated and continued from their own texts and options', () =>
+  it('stored runs are repeated and continued from their own texts and options', () =>
     inProject(async (place, json) => {
       writeFileSync(path.join(place.path, 'rates.syncline'), 'let rates = [0.3]\n');
       assert.equal((await place.call(['runs', 'repeat', sweep])).code, 0);
@@ -238,8 +236,7 @@ describe('compatibility with version 0.6.0', () => {
       contains(await json('runs', 'show'), { rows: [{ lr: 0.25, n: 2, loss: 0.75 ** 4 / 2 }] }, 'continued');
       writeFileSync(path.join(place.path, 'one.libsvm'), '8 1:1\n');
       assert.equal((await place.call(['runs', 'repeat', data])).code, 1);
-    }),
-  );
+    }));
 
   it('an edited claim applies to stored results, and results of earlier data are kept', () =>
     inProject(async (place, json) => {

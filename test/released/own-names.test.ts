@@ -14,7 +14,7 @@ import { GIVEN_NAMES } from '../../runtime/bodies/methods/given-names.ts';
 import { WORDS } from '../../runtime/bodies/methods/words/words.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { inFolder } from '../cli/call-cli.ts';
-import { IS_EXHAUSTIVE, itLong, sample, sampleGenerated } from '../size.ts';
+import { IS_EXHAUSTIVE, sample, sampleGenerated } from '../size.ts';
 import { linesOf } from './compare.ts';
 
 /** Names that files could never declare. No list may grow; only a new kind of body can have new inputs. */
@@ -109,17 +109,18 @@ describe('every built-in name can be declared', () => {
     }
   };
 
-  itLong('as a constant', () =>
-    reportsOf(`${each(ALL, (name, value) => `let ${name} = ${value}`)}\n${experiments(`vary myOne = [1]\n${claims}`)}`),
-  );
+  it('as a constant', () =>
+    reportsOf(
+      `${each(ALL, (name, value) => `let ${name} = ${value}`)}\n${experiments(`vary myOne = [1]\n${claims}`)}`,
+    ));
 
-  itLong('as a column', async () => {
+  it('as a column', async () => {
     const names = someOf(ALL, 0);
     const columns = each(names, (name, value) => `let ${name} = ${value}`);
     assertColumns(await reportsOf(experiments(`vary myOne = [1, 2]\n${columns}\n${claimOf(names)}`)), names);
   });
 
-  itLong('as an axis', async () => {
+  it('as an axis', async () => {
     // In groups, because the time of a check grows with the square of the number of axes.
     for (const names of chunk([...someOf(ALL, 1)], IS_EXHAUSTIVE ? ALL.length : 50)) {
       const axes = `vary (myOne, ${names.join(', ')}) = [(1, ${each(names, (_, value) => `${value}`, ', ')})]`;
@@ -127,14 +128,13 @@ describe('every built-in name can be declared', () => {
     }
   });
 
-  itLong('as a function, also for methods', () =>
+  it('as a function, also for methods', () =>
     reportsOf(`${each(ALL, (name, value) => `fn ${name}(myValue: real) = myValue + ${value}`)}
       optimizer myOwn { ${each(ALL, (name, value) => `require (${name}(step)) == step + ${value}`)} x = x - 0.1 * gradient }
       experiment myOne {
         train myProblem with myOwn for 2 steps
         ${each(ALL, (name, value) => `expect (${name}(1)) == ${value + 1}`)}
-      }`),
-  );
+      }`));
 
   const trained = (declared: string, call = 'myOwn'): Promise<unknown> =>
     reportsOf(`${declared}\nexperiment myOne { train myProblem with ${call} for 2 steps }`);
@@ -158,7 +158,7 @@ describe('every built-in name can be declared', () => {
     });
   }
 
-  itLong('as a kind', async () => {
+  it('as a kind', async () => {
     const names = someOf(ALL, 2);
     const kinds = each(names, (name, value) => `optimizer ${name} = myRule(${value / 1000})`);
     const line = 'train myProblem with myKind for 1 steps';
@@ -166,7 +166,7 @@ describe('every built-in name can be declared', () => {
     assert.equal(new Set(rows.map(({ loss }) => loss)).size, names.length);
   });
 
-  itLong('as a kind that a method calls', () => {
+  it('as a kind that a method calls', () => {
     const names = someOf(IN_BODIES, 3).filter((name) => !isOlderFunction(name));
     return trained(`${each(names, (name) => `compressor ${name} = mySparse(1)`)}
       optimizer myOwn { ${each(names, (name) => `x = x - 0.001 * (${name}(gradient))`)} }`);

@@ -5,7 +5,6 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import Papa from 'papaparse';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { inFolder } from '../cli/call-cli.ts';
-import { itLong } from '../size.ts';
 import { contains, hasAll, hasTexts, matches, released } from './compare.ts';
 
 const { before, printed, inProject } = released('db0c8dc6');
@@ -63,13 +62,13 @@ describe('compatibility with version 0.10.0', () => {
       );
   });
 
-  itLong('an explanation keeps its fields', async () => {
+  it('an explanation keeps its fields', async () => {
     const { points } = JSON.parse(await printed(0, 'explain', 'changed.syncline', '--jobs', '1', '--format', 'json'));
     hasAll(['leadingList', 'ownSeeds', 'trainingId'], Object.keys(points[0]));
     contains(points[0].changes, [{ list: 'learning', edits: [{ given: 0.001 }] }], 'changes');
   });
 
-  itLong('the data sets and problems of a plugin name their columns and predict', async () => {
+  it('the data sets and problems of a plugin name their columns and predict', async () => {
     const table = async (command: string, ...args: string[]) =>
       rowsIn(await printed(0, command, 'plugin/named.syncline', ...args, '--plugin', './plugin/named.mjs'));
     matches(await table('weights', 'schema', '--standardization'), [{ name: 'length', center: 10, scale: 2 }]);
@@ -89,7 +88,7 @@ describe('compatibility with version 0.10.0', () => {
   it('the starting points keep their names', async () =>
     hasTexts(await printed(0, 'help', 'new'), ...STARTING_POINTS.split(' ')));
 
-  itLong('stored runs give their weights, predictions, groups and particles', () =>
+  it('stored runs give their weights, predictions, groups and particles', () =>
     inProject('results', async ({ call, json, path }) => {
       // The stored plan is repeated, and not the file.
       writeFileSync(`${path}/study.syncline`, '// Edited since the run.\n');
@@ -117,6 +116,5 @@ describe('compatibility with version 0.10.0', () => {
         ],
       });
       matches(await json('runs', 'show', 'sampled'), { particles: [{ rows: { length: 3, 0: { length: 3 } } }] });
-    }),
-  );
+    }));
 });

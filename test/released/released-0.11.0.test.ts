@@ -6,7 +6,6 @@ import Papa from 'papaparse';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { overviewOf } from '../../runtime/report/overview/overview.ts';
 import { inFolder } from '../cli/call-cli.ts';
-import { itLong } from '../size.ts';
 import { hasTexts, matches, released } from './compare.ts';
 
 const { before, printed, inProject } = released('e900570a');
@@ -99,7 +98,7 @@ describe('compatibility with version 0.11.0', () => {
       assert.equal((await call(['test', 'pasted.syncline'])).code, 0);
     }));
 
-  itLong('a plugin takes schedules, scores a constant and encodes new rows', async () => {
+  it('a plugin takes schedules, scores a constant and encodes new rows', async () => {
     const plugin = ['--plugin', './plugin/paced.mjs'];
     await printed(0, 'test', 'plugin/paced.syncline', ...plugin);
     hasTexts(JSON.stringify(await reportOf('plugin/paced.syncline', 'stuck', ...plugin)), '"training/constant"');
@@ -112,7 +111,7 @@ describe('compatibility with version 0.11.0', () => {
     );
   });
 
-  itLong('a stored search keeps its values, and says once that it may be wrong', () =>
+  it('a stored search keeps its values, and says once that it may be wrong', () =>
     inProject('results', async ({ call, json, path }) => {
       const count = (text: string): number => text.split('may be wrong').length - 1;
       const report = (await json('report', 'out/rate.jsonl')) as ExperimentReport;
@@ -124,10 +123,9 @@ describe('compatibility with version 0.11.0', () => {
         assert.equal(count((await call(['report', file])).stdout), 1, file);
       assert.equal(count((await call(['predictions', 'out/rate.jsonl'])).stderr), 1);
       assert.equal(count((await call(['report', 'out/rents.jsonl'])).stdout), 0);
-    }),
-  );
+    }));
 
-  itLong('stored runs keep their goals and test results, repeat, and predict new rows', () =>
+  it('stored runs keep their goals and test results, repeat, and predict new rows', () =>
     inProject('results', async ({ call, json, path }) => {
       // The stored plan is repeated, and not the file.
       writeFileSync(`${path}/study.syncline`, '// Edited since the run.\n');
@@ -147,6 +145,5 @@ describe('compatibility with version 0.11.0', () => {
         comparison: { hasGoal: true },
       });
       assert.equal((await call(['runs', 'repeat', 'western'])).code, 0);
-    }),
-  );
+    }));
 });

@@ -5,7 +5,6 @@ import { writeFileSync } from 'node:fs';
 import { mean, sampleStandardDeviation } from 'simple-statistics';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { isSummary } from '../../runtime/charts/tables/summary-table.ts';
-import { itLong } from '../size.ts';
 import { hasTexts, matches, released } from './compare.ts';
 
 const { printed, inProject } = released('ee37b6dd');
@@ -36,7 +35,7 @@ describe('compatibility with version 0.12.0', () => {
     ]);
   });
 
-  itLong('`--tune` tunes each method', async () => {
+  it('`--tune` tunes each method', async () => {
     // At the written rate, `sgd` ends with a loss of 1.78, and at 0.1 with 0.19.
     const ranking = rankingOf(await reportOf('questions.syncline', 'rates', '--tune'));
     assert.deepEqual(
@@ -57,12 +56,12 @@ describe('compatibility with version 0.12.0', () => {
     );
   });
 
-  itLong('the claims of its tables and of its plugin hold', async () => {
+  it('the claims of its tables and of its plugin hold', async () => {
     await printed(0, 'test', 'tables/read.syncline');
     await printed(0, 'test', 'plugin/brief.syncline', '--plugin', './plugin/brief.mjs');
   });
 
-  itLong('stored runs keep their test losses, weights and named ranks, and repeat', () =>
+  it('stored runs keep their test losses, weights and named ranks, and repeat', () =>
     inProject('results', async ({ call, json, path }) => {
       // The stored plan is used, and not the file.
       writeFileSync(`${path}/study.syncline`, '// Edited since the run.\n');
@@ -73,6 +72,5 @@ describe('compatibility with version 0.12.0', () => {
       hasTexts(((await json('runs', 'show', 'game')) as ExperimentReport).answer?.text ?? '', '0.5', '1.5');
       matches(await json('runs', 'show', 'named'), { rows: [{ time: 1 }] });
       assert.equal((await call(['runs', 'repeat', 'written'])).code, 0);
-    }),
-  );
+    }));
 });

@@ -12,7 +12,6 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import * as author from '../../runtime/sdk/plugin.ts';
 import * as testing from '../../runtime/sdk/testing/testing.ts';
 import { type Folder, inFolder } from '../cli/call-cli.ts';
-import { itLong } from '../size.ts';
 import { capabilities, contains, hasAll, keepsFields, linesOf, released, withoutWording } from './compare.ts';
 
 const { folder, before, printed } = released('335b5c08');
@@ -28,9 +27,9 @@ const withCopy = (name: string, use: (place: Folder) => Promise<void>): Promise<
   });
 
 describe('compatibility with version 0.2.0: files', () => {
-  for (const file of FILES) itLong(`${file}: its claims hold`, () => printed(0, 'test', file));
+  for (const file of FILES) it(`${file}: its claims hold`, () => printed(0, 'test', file));
 
-  itLong('of plugins, named and configured', () =>
+  it('of plugins, named and configured', () =>
     inFolder({}, async ({ call }) => {
       assert.equal((await call(['trust', 'config'], { cwd: folder })).code, 0);
       const named = ['test', '--plugin', './plugin/new.ts', 'plugin/new.syncline'];
@@ -38,8 +37,7 @@ describe('compatibility with version 0.2.0: files', () => {
         const { code, stdout, stderr } = await call(args, { cwd: folder });
         assert.equal(code, 0, stdout + stderr);
       }
-    }),
-  );
+    }));
 
   it('can leave out the names of arguments', () => {
     const parameters: Record<string, readonly string[]> = JSON.parse(before('parameters.json'));
@@ -69,44 +67,41 @@ describe('compatibility with version 0.2.0: stored results', () => {
       assert.ok(now.expectations.every(({ passed }) => passed));
     });
 
-  itLong('are replaced by those of the same file and settings', () =>
+  it('are replaced by those of the same file and settings', () =>
     withCopy('stored', async ({ call }) => {
       const other = ['run', SWEEP, 'sizes', '--set', 'size=2 MiB', '--out', 'stored'];
       assert.equal((await call(['run', SWEEP, '--out', 'stored', '--format', 'jsonl'])).code, 0);
       assert.equal((await call(other)).code, 2);
       assert.equal((await call([...other, '--force'])).code, 0);
-    }),
-  );
+    }));
 
-  itLong('in shards are merged', () =>
+  it('in shards are merged', () =>
     withCopy('shards', async ({ call }) => {
       const { code, stdout, stderr } = await call(['merge', 'shards', '--out', 'merged', '--format', 'json']);
       assert.equal(code, 0, stderr);
       keepsFields(linesOf(before('run.json')), linesOf(stdout));
       assert.equal((await call(['run', SWEEP, '--shard', '0/2', '--out', 'parts'])).code, 0);
       assert.equal((await call(['merge', 'parts'])).code, 75);
-    }),
-  );
+    }));
 
-  itLong('in the cache do not hinder a run', () =>
+  it('in the cache do not hinder a run', () =>
     withCopy('cache', async ({ path: place, call }) => {
       const store = { folder: path.join(place, 'cache'), limit: 1e9 };
       const run = await call(['run', `${folder}/results/cached.syncline`, '--format', 'json'], { store });
       keepsFields(linesOf(before('cached.json')), linesOf(run.stdout));
       for (const args of [['cache'], ['cache', '--clear']]) assert.equal((await call(args, { store })).code, 0);
-    }),
-  );
+    }));
 });
 
 describe('compatibility with version 0.2.0: commands', () => {
-  itLong('list and plan', async () => {
+  it('list and plan', async () => {
     const names = (list: string): string[] =>
       JSON.parse(list).map(({ category, name }: Record<string, string>) => `${category}/${name}`);
     hasAll(names(before('list.json')), names(await printed(0, 'list', '--format', 'json')));
     keepsFields(JSON.parse(before('plan.json')), JSON.parse(await printed(0, 'plan', 'statements.syncline')));
   });
 
-  itLong('formats of results', async () => {
+  it('formats of results', async () => {
     const shown = (format: string): Promise<string> => printed(0, 'report', STORED.out, 'sizes', '--format', format);
     assert.equal((await shown('csv')).split('\n')[0], before('run.csv').split('\n')[0]);
     keepsFields(JSON.parse(before('run.vegaLite')), JSON.parse(await shown('vegaLite')));
@@ -178,7 +173,7 @@ describe('compatibility with version 0.2.0: the package', () => {
     }
   });
 
-  itLong('has every command, key, menu and setting, and the server every capability', async () => {
+  it('has every command, key, menu and setting, and the server every capability', async () => {
     const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
     const released = JSON.parse(before('manifest.json'));
     // A view keeps its id, but may move to another container.

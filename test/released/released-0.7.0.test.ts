@@ -5,7 +5,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import * as author from '../../runtime/sdk/plugin.ts';
-import { itLong, sample } from '../size.ts';
+import { sample } from '../size.ts';
 import { contains, hasAll, hasTexts, keepsCommandsAndSettings, keepsOrder, released } from './compare.ts';
 
 const { before, printed, inProject } = released('046839c1');
@@ -25,7 +25,7 @@ describe('compatibility with version 0.7.0', () => {
     hasTexts(await drawn('latex'), 'ownHead', 'ownSlow', 'ownOne', 'ownNote \\& 5\\%');
   });
 
-  itLong('plugins can define functions, and have `flops`, `unused` and `written`', async () => {
+  it('plugins can define functions, and have `flops`, `unused` and `written`', async () => {
     const withPlugin = ['plugin/fields.syncline', '--plugin', './plugin/fields.mjs'];
     const { expectations }: ExperimentReport = JSON.parse(await printed(0, 'run', ...withPlugin, '--format', 'json'));
     assert.deepEqual(
@@ -61,7 +61,7 @@ describe('compatibility with version 0.7.0', () => {
       contains(await json('runs', 'show', 'overnight'), interrupted, 'killed');
     }));
 
-  itLong('stored charts with lists of texts open whole, and their runs can be repeated', () =>
+  it('stored charts with lists of texts open whole, and their runs can be repeated', () =>
     inProject('results/labels', async ({ json, call }) => {
       const { rows, charts, expectations } = JSON.parse(before('labels/saved/labelled.json'));
       hasTexts(JSON.stringify(charts), '"slow"', '"doubled"', '"high"');
@@ -69,16 +69,14 @@ describe('compatibility with version 0.7.0', () => {
       contains(await json('report', 'out'), { rows, charts, expectations }, 'out');
       assert.equal((await call(['runs', 'repeat'], { runsHere: false })).code, 0);
       contains(await json('runs', 'show'), { rows, charts, expectations }, 'repeated');
-    }),
-  );
+    }));
 
-  itLong('a repeated run with a budget has the same numbers, and names the change of version', () =>
+  it('a repeated run with a budget has the same numbers, and names the change of version', () =>
     inProject('results', async ({ call }) => {
       const { code, stdout } = await call(['runs', 'repeat', 'baseline']);
       assert.equal(code, 0, stdout);
       hasTexts(stdout, '0.7.0', '1.2.3');
-    }),
-  );
+    }));
 
   it('runs can be named, annotated and pinned, and a damaged run gives exit code 2', () =>
     inProject('results', async ({ json, call, path: project }) => {
@@ -98,12 +96,11 @@ describe('compatibility with version 0.7.0', () => {
       assert.equal((await call(['runs', 'show', changed])).code, 2);
     }));
 
-  itLong('a continued run keeps its id and name, and completes its folder of results', () =>
+  it('a continued run keeps its id and name, and completes its folder of results', () =>
     inProject('results', async ({ json, call, path: project }) => {
       assert.equal((await call(['runs', 'continue', 'overnight'])).code, 0);
       const { rows } = JSON.parse(readFileSync(path.join(project, 'out/long.json'), 'utf8'));
       contains(rows, [{ steps: 3 }, { steps: 8e7 }], 'rows');
       contains(await json('runs'), [{ id: killed, state: 'done', name: 'overnight' }], 'runs');
-    }),
-  );
+    }));
 });

@@ -5,7 +5,6 @@ import { cpSync } from 'node:fs';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { bundle } from '../bundles.ts';
 import { inFolder } from '../cli/call-cli.ts';
-import { itLong } from '../size.ts';
 import { contains, hasAll, hasTexts, matches, released } from './compare.ts';
 
 const { folder, printed, inProject } = released('3551823b');
@@ -38,7 +37,7 @@ describe('compatibility with version 0.8.0', () => {
   for (const file of ['order.syncline', 'functions.syncline'])
     it(`${file}: its claims hold`, () => printed(0, 'test', file));
 
-  itLong('`syncline explain` keeps its options and fields', async () => {
+  it('`syncline explain` keeps its options and fields', async () => {
     const options = ['--point', '0', '--point', '1', '--set', 'size=8 MB', '--seed', '3', '--format', 'json'];
     const { experiment, comparison, points } = JSON.parse(
       await printed(0, 'explain', 'explained.syncline', 'race', ...options),
@@ -48,7 +47,7 @@ describe('compatibility with version 0.8.0', () => {
     blamesTrunk(points[0], 12e6, 1);
   });
 
-  itLong('the library explains a point, and reports its progress', async () => {
+  it('the library explains a point, and reports its progress', async () => {
     bundle('runner.cjs');
     const { explain } = await import('syncline');
     let nCalls = 0;
@@ -79,14 +78,13 @@ describe('compatibility with version 0.8.0', () => {
     );
   });
 
-  itLong('a check waits for a slow plugin within `pluginTimeoutSeconds`', () =>
+  it('a check waits for a slow plugin within `pluginTimeoutSeconds`', () =>
     inFolder({}, async ({ call, path }) => {
       cpSync(`${folder}/plugin`, path, { recursive: true });
       await call(['trust', '.']);
       const { code, stdout, stderr } = await call(['check', 'slow.syncline']);
       assert.equal(code, 0, stdout + stderr);
-    }),
-  );
+    }));
 
   it('a plan marks the lines that draw curves', async () => {
     const { plan } = JSON.parse(await printed(0, 'plan', 'project/study.syncline'));

@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { ChartModel, ExperimentReport } from '../../runtime/api/report.ts';
 import { inFolder } from '../cli/call-cli.ts';
-import { itLong } from '../size.ts';
 import { contains, hasAll, hasTexts, matches, released } from './compare.ts';
 
 const { before, printed, inProject } = released('f23e5ba2');
@@ -66,7 +65,7 @@ describe('compatibility with version 0.9.0', () => {
     contains(tested.cases, [{ type: 'claim', reseeded: { nHeld: 3, nSets: 3 } }], 'cases');
   });
 
-  itLong('the parameters of a plugin take part in an explanation', async () => {
+  it('the parameters of a plugin take part in an explanation', async () => {
     const options = ['--plugin', './plugin/damped.mjs', '--jobs', '1', '--fresh', '--format', 'json'];
     const { points } = JSON.parse(await printed(0, 'explain', 'plugin/damped.syncline', ...options));
     matches(points[0], {

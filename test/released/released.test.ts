@@ -6,7 +6,7 @@
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { itLong, sample } from '../size.ts';
+import { sample } from '../size.ts';
 import { capabilities, contains, hasAll, keepsFields, linesOf, released, withoutWording } from './compare.ts';
 
 const { folder, before, printed } = released('f1900d1');
@@ -16,13 +16,12 @@ const MISTAKES = 'results/bad.syncline';
 
 describe('compatibility with version 0.1.0: files', () => {
   for (const file of sample(FILES, 8)) it(`${file}: its claims hold`, () => printed(0, 'test', file));
-  itLong('of plugins, with every define function', () =>
-    printed(0, 'test', '--plugin', './plugin/all.ts', 'plugin/all.syncline'),
-  );
+  it('of plugins, with every define function', () =>
+    printed(0, 'test', '--plugin', './plugin/all.ts', 'plugin/all.syncline'));
 });
 
 describe('compatibility with version 0.1.0: formats', () => {
-  itLong('run', async () => {
+  it('run', async () => {
     for (const format of ['json', 'jsonl'])
       keepsFields(linesOf(before(`run-all.${format}`)), linesOf(await printed(0, 'run', ALL, '--format', format)));
     const head = (csv: string): string[] => csv.split('\n')[0].split(',');
@@ -77,7 +76,7 @@ describe('compatibility with version 0.1.0: the command line', () => {
     });
   }
 
-  itLong('exit codes', async () => {
+  it('exit codes', async () => {
     await printed(2, 'check', 'nowhere.syncline');
     await printed(2, 'run', ALL, 'nowhere');
     await printed(0, 'test', ALL, '--set', 'size=1 MiB', '--seed', '3', '--jobs', '1', '--quick');
@@ -85,9 +84,8 @@ describe('compatibility with version 0.1.0: the command line', () => {
 });
 
 describe('compatibility with version 0.1.0: the editor', () => {
-  itLong('the server has all capabilities', async () =>
-    contains(await capabilities(), JSON.parse(before('capabilities.json')), 'capabilities'),
-  );
+  it('the server has all capabilities', async () =>
+    contains(await capabilities(), JSON.parse(before('capabilities.json')), 'capabilities'));
 
   it('the manifest has every command, key, menu, setting and export', () =>
     contains(JSON.parse(readFileSync('package.json', 'utf8')), withoutWording(before('manifest.json')), 'manifest'));

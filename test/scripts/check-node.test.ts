@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { itLong } from '../size.ts';
 
 describe('an older version of Node', () => {
   for (const [script, version] of [
     ['build/build', '20.18.3'],
     ['test/test-all', '22.11.0'],
   ])
-    itLong(`is refused by ${script}`, () => {
+    it(`is refused by ${script}`, () => {
       const preload = `data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '${version}' })`;
       const args = ['--import', preload, `scripts/${script}.mjs`, '--help', 'nothing'];
       const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });

@@ -5,7 +5,6 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { inFolder } from '../cli/call-cli.ts';
-import { describeLong } from '../size.ts';
 
 const MODULE = path.resolve('scripts/test/file-cpu-times.mjs');
 const SECONDS_OF_WORK = 0.3;
@@ -34,7 +33,7 @@ const FILES = {
     finish();`,
 };
 
-describeLong('the CPU time of a test file', () => {
+describe('the CPU time of a test file', () => {
   before(function () {
     if (process.platform !== 'linux') this.skip();
   });

@@ -11,7 +11,6 @@ import { logOf, type Outcome, runSteps, type Step } from '../../scripts/test/run
 import { stepsOf } from '../../scripts/test/steps.mjs';
 import { summarize } from '../../scripts/test/summary.mjs';
 import { inFolder } from '../cli/call-cli.ts';
-import { itLong } from '../size.ts';
 
 const FILE = 'test/docs.test.ts';
 const SILENT = { onStart() {}, onEnd() {} };
@@ -64,7 +63,7 @@ describe('the steps of `npm test`', () => {
     }
   });
 
-  itLong('do not start after a failure of a step that they need, and the summary has the end of its log', async () => {
+  it('do not start after a failure of a step that they need, and the summary has the end of its log', async () => {
     const outcomes = await runSteps(
       [
         stepOf('a failure', 'console.error("no luck"); process.exit(1)'),
@@ -86,7 +85,7 @@ describe('the steps of `npm test`', () => {
     );
   });
 
-  itLong('report a failed test with its message, and with a command that selects it', () => {
+  it('report a failed test with its message, and with a command that selects it', () => {
     const source = `describe('a \`name\`', () => {
       it('passes', () => {});
       it('costs $5, and fails with "this"', () => { throw new Error('expected 1, found 2'); });

@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { bundle } from '../bundles.ts';
-import { itLong } from '../size.ts';
 
 /** npm prints four lines, and the build one. */
 const LINES_BEFORE = 5;
 
 describe('`npm start`', () => {
-  itLong('shows the source, answer and chart of two experiments in 90 lines, and then the way to the editor', () => {
+  it('shows the source, answer and chart of two experiments in 90 lines, and then the way to the editor', () => {
     bundle('cli.cjs');
     const output = execFileSync(process.execPath, ['scripts/setup/show-tour.mjs'], { encoding: 'utf8' });
     const ringMs = (1000 * 2 * (15 / 16) * 2 ** 26) / 16e9;

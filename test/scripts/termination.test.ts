@@ -5,7 +5,6 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { inFolder } from '../cli/call-cli.ts';
-import { describeLong } from '../size.ts';
 
 const FILES = {
   'runner.mjs': `
@@ -42,7 +41,7 @@ function assertEnds(
   });
 }
 
-describeLong('a terminated `npm test`', () => {
+describe('a terminated `npm test`', () => {
   before(function () {
     if (process.platform !== 'linux') this.skip();
   });

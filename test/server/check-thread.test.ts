@@ -9,7 +9,6 @@ import { completeKind } from '../../runtime/bodies/complete-kind.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createCheckThread } from '../../server/check-thread.ts';
 import { bundle } from '../bundles.ts';
-import { itLong } from '../size.ts';
 import { type MemoryEditor, startMemoryEditor, startProcessEditor } from './memory-editor.ts';
 
 const kind = (category: Category, name: string, args: KindValue['args'] = {}) =>
@@ -42,7 +41,7 @@ describe('the thread for checks', () => {
     assert.match(JSON.stringify(here(orders[1])), /"nChunks":/);
   });
 
-  itLong('computes the hints that a server without a thread has', async () => {
+  it('computes the hints that a server without a thread has', async () => {
     const labelsOf = async (editor: MemoryEditor): Promise<string[]> => {
       await editor.open(`experiment e {
   allreduce n * 1 MiB on mesh(8, 8, bandwidth: 1 GB/s, latency: 1 us) using direct
@@ -60,7 +59,7 @@ describe('the thread for checks', () => {
     assert.match(labels.join('\n'), /^▸ ~\n(.*\n)*▸ time ≥ /);
   });
 
-  itLong('tells of errors, and goes on after them', async () => {
+  it('tells of errors, and goes on after them', async () => {
     const delegate = createCheckThread(bundle('server.cjs'));
     await assert.rejects(delegate({ name: 'proof', input: null }, builtinCatalog)!.result, /null/);
     assert.deepEqual((await delegate(orders[0], builtinCatalog)!.result)?.found, here(orders[0]));

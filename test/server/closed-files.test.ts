@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { setInterruptionPeriod } from 'langium';
 import { FileChangeType } from 'vscode-languageserver';
-import { itLong } from '../size.ts';
 import { until } from '../vscode/harness/until.ts';
 import { startMemoryEditor } from './memory-editor.ts';
 
@@ -13,7 +12,7 @@ describe('a text without a file', () => {
   before(() => setInterruptionPeriod(0));
   after(() => setInterruptionPeriod(10));
 
-  itLong('can be closed while it is built, and others are still built', async () => {
+  it('can be closed while it is built, and others are still built', async () => {
     const editor = await startMemoryEditor();
     for (let n = 0; n < 30; n++) {
       await editor.open(`let a${n} = 1 + 1\n`);
@@ -36,7 +35,7 @@ describe('a text without a file', () => {
     editor.close();
   });
 
-  itLong('has no problems after another program deleted the file, until the next key', async () => {
+  it('has no problems after another program deleted the file, until the next key', async () => {
     const editor = await startMemoryEditor();
     await editor.open('let a = 1 + b\n');
     const problems = async (isRight: (n: number) => boolean) => {

@@ -4,7 +4,6 @@ import { OperationCancelled } from 'langium';
 import { faultLog, type MaybeEditor } from '../../language/guarded-lock.ts';
 import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog, createCatalog } from '../../runtime/plugins/catalog.ts';
-import { itLong } from '../size.ts';
 import { CAPABILITIES, startMemoryEditor } from './memory-editor.ts';
 
 const broken = (): never => {
@@ -81,7 +80,7 @@ describe('the language server after an error', () => {
 });
 
 describe('a request right after the last key', () => {
-  itLong('is answered from the newest text', async () => {
+  it('is answered from the newest text', async () => {
     const editor = await startMemoryEditor();
     const line = 'let a = [1, 2]\n';
     await editor.open(line.repeat(2));
@@ -106,7 +105,7 @@ describe('a request right after the last key', () => {
     editor.close();
   });
 
-  itLong('does not wait for a build that waits for it', async () => {
+  it('does not wait for a build that waits for it', async () => {
     const editor = await startMemoryEditor();
     await editor.open('experiment e {\n  allreduce 1 MiB on ring(4, bandwidth: 1 GB/s) using ring\n}\n');
     const answers: Promise<unknown>[] = [];

@@ -5,7 +5,6 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Diagnostic, LocationLink } from 'vscode-languageserver';
 import { inFolder } from '../cli/call-cli.ts';
-import { itLong } from '../size.ts';
 import { startServer } from './plain-client.ts';
 
 const PLUGIN = `import { definePlugin } from 'syncline/plugin';
@@ -28,7 +27,7 @@ export const gpu = defineAccelerator({
 const TEXT = 'experiment e { pretrain llama3_8b with parallel(accelerator: x1) on x1(1) }';
 
 describe('the source of a plugin', () => {
-  itLong('is the definition of its kinds, and the place of its exceptions', () =>
+  it('is the definition of its kinds, and the place of its exceptions', () =>
     inFolder(
       { 'x1.ts': PLUGIN, 'gpu of x1.ts': GPU, 'syncline.config.json': '{ "plugins": ["./x1.ts"] }' },
       async (folder) => {
@@ -69,6 +68,5 @@ describe('the source of a plugin', () => {
           server.child.kill();
         }
       },
-    ),
-  );
+    ));
 });

@@ -2,11 +2,10 @@ import { appendFileSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'no
 import path from 'node:path';
 import { pollFolder } from '../../server/poll-folder.ts';
 import { inFolder } from '../cli/call-cli.ts';
-import { itLong } from '../size.ts';
 import { until } from '../vscode/harness/until.ts';
 
 describe('a folder outside of the workspace', () => {
-  itLong('is still watched after it was replaced', () =>
+  it('is still watched after it was replaced', () =>
     inFolder({ 'traces/rank.json': '' }, async ({ path: root }) => {
       const [folder, next] = ['traces', 'next'].map((name) => path.join(root, name));
       let nChanges = 0;
@@ -24,6 +23,5 @@ describe('a folder outside of the workspace', () => {
       // More reports than the replacement alone can cause.
       await writeUntil(nChanges + 5);
       stop();
-    }),
-  );
+    }));
 });

@@ -11,7 +11,7 @@ import { setTimeout } from 'node:timers/promises';
 import fc from 'fast-check';
 import { setInterruptionPeriod } from 'langium';
 import { type VerifiedHits, verifyHits } from '../language/queries/verify-hits.ts';
-import { bySize, itLong } from '../size.ts';
+import { bySize } from '../size.ts';
 import { type ProjectEditor, startProjectEditor } from './project-editor.ts';
 
 const BASE = 'let ranks = 4\nlet rate = 0.1\nfn twice(k: count) = 2 * k\n';
@@ -113,7 +113,7 @@ describe('a project after random edits, renames, and new and deleted files', () 
   });
 
   for (let seed = 1; seed <= N_SEEDS; seed++) {
-    itLong(`has the diagnostics and the highlighting of a fresh server, seed ${seed}`, async () => {
+    it(`has the diagnostics and the highlighting of a fresh server, seed ${seed}`, async () => {
       const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 10_000 });
       const choose: Choose = (items) => items[(numbers.pop() ?? 0) % items.length];
       const editor = await startProjectEditor(folder);

@@ -7,7 +7,6 @@ import { estimatedLabel } from '../../language/editor/hints/run-time-label.ts';
 import { durationsFile, readDurations } from '../../runtime/host/cache/durations.ts';
 import { inFolder } from '../cli/call-cli.ts';
 import { experiment } from '../runtime/operations/sample-experiment.ts';
-import { itLong } from '../size.ts';
 import { startProcessEditor } from './memory-editor.ts';
 
 const TEXT = `optimizer plain(lr: positive) { x = x - lr * gradientAt(x) }
@@ -23,7 +22,7 @@ describe('the time after the title of an experiment', () => {
     assert.deepEqual([1, 4, 600].map(labelAt), [undefined, '~2 s', '~5 min']);
   });
 
-  itLong('is measured as long as the experiment computes the same', () =>
+  it('is measured as long as the experiment computes the same', () =>
     inFolder({ 'a.syncline': TEXT }, async (project) => {
       const folder = path.join(project.path, 'cache');
       await project.call(['run', 'a.syncline'], { store: { folder, limit: 1e9 } });
@@ -41,6 +40,5 @@ describe('the time after the title of an experiment', () => {
       } finally {
         editor.close();
       }
-    }),
-  );
+    }));
 });

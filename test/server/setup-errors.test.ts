@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { URI } from 'langium';
 import type { PublishDiagnosticsParams } from 'vscode-languageserver';
-import { itLong } from '../size.ts';
 import { type PlainClient, startServer } from './plain-client.ts';
 
 describe('examples whose data is not downloaded, or whose plugins are not trusted', () => {
@@ -50,13 +49,13 @@ describe('examples whose data is not downloaded, or whose plugins are not truste
     rmSync(folder, { recursive: true, force: true });
   });
 
-  itLong('show no errors while they are closed, unlike files with other errors', async () => {
+  it('show no errors while they are closed, unlike files with other errors', async () => {
     for (const name of [...NAMES, ...WITH_PLUGINS, 'model', 'importer'])
       assert.deepEqual(await firstPublished(name), [], name);
     assert.equal((await firstPublished('typo'))[0].code, 'file/not-found');
   });
 
-  itLong('say in one message how to load a plugin when they are opened', async () => {
+  it('say in one message how to load a plugin when they are opened', async () => {
     for (const name of WITH_PLUGINS) {
       open(name, readFileSync(fileOf(name), 'utf8'));
       const [{ message }, ...others] = await firstPublished(name, 1);

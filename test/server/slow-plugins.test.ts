@@ -4,7 +4,6 @@ import type { CompletionList, Diagnostic, PublishDiagnosticsParams } from 'vscod
 import type { PlanAnswer } from '../../language/plan-request.ts';
 import type { NetworkAnswer } from '../../runtime/api/network-picture.ts';
 import { createGatedProject, type GatedProject, isRunning } from '../runtime/host/plugins/gated-plugin.ts';
-import { itLong } from '../size.ts';
 import { until } from '../vscode/harness/until.ts';
 import { type PlainClient, startServer } from './plain-client.ts';
 
@@ -75,7 +74,7 @@ describe('slow plugins in the editor', () => {
     };
   }
 
-  itLong('are no error while they load, and a plan waits for them', async () => {
+  it('are no error while they load, and a plan waits for them', async () => {
     project.hold('load');
     const file = open('experiment e { allreduce twice(1) * 1 MB on hub(3) using ring }');
     await file.expectPending();
@@ -85,7 +84,7 @@ describe('slow plugins in the editor', () => {
   });
 
   for (const [place, call, text] of USES)
-    itLong(`are no error in ${place}, and only the plan waits`, async () => {
+    it(`are no error in ${place}, and only the plan waits`, async () => {
       project.hold(call);
       if (place === 'an import') await open('let shared = twice(6)', 'shared').expectPending();
       const file = open(text);
@@ -100,7 +99,7 @@ describe('slow plugins in the editor', () => {
       assert.deepEqual([planned?.plan.experiments.length, nErrors, project.callers(call).length], [1, 0, 1]);
     });
 
-  itLong('do not delay other files, and their result is checked when it arrives', async () => {
+  it('do not delay other files, and their result is checked when it arrives', async () => {
     project.hold('twice8');
     const wrong = open(rooted('twice(8) - 14'));
     await project.called('twice8');
@@ -111,7 +110,7 @@ describe('slow plugins in the editor', () => {
     assert.equal((await wrong.plan()).planned, undefined);
   });
 
-  itLong('give their network when it is built, also if their process is killed meanwhile', async () => {
+  it('give their network when it is built, also if their process is killed meanwhile', async () => {
     project.hold('build10');
     const { uri, plan } = open('topology t = hub(10)');
     await plan();
@@ -123,7 +122,7 @@ describe('slow plugins in the editor', () => {
     assert.ok(((await answer) as NetworkAnswer).picture);
   });
 
-  itLong('end their call when they are saved', async () => {
+  it('end their call when they are saved', async () => {
     project.hold('twice11');
     const plan = open(sending('twice(11)')).plan();
     await project.called('twice11');

@@ -1,7 +1,6 @@
 /** Values that are too slow for a key press are computed in the thread of the language server. */
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import { itLong } from '../size.ts';
 import { until } from '../vscode/harness/until.ts';
 import { type MemoryEditor, startProcessEditor } from './memory-editor.ts';
 
@@ -37,7 +36,7 @@ async function expectErrors(editor: MemoryEditor, expected: readonly string[]): 
 }
 
 describe('slow constants', () => {
-  itLong('have their values and errors in the editor, also after an edit', async () => {
+  it('have their values and errors in the editor, also after an edit', async () => {
     const editor = await startProcessEditor([], {});
     try {
       await editor.open(TEXT);

@@ -5,7 +5,6 @@
 
 import assert from 'node:assert/strict';
 import engineFlags from '../../server/engine-flags.json' with { type: 'json' };
-import { itLong } from '../size.ts';
 import { type MemoryEditor, startProcessEditor } from './memory-editor.ts';
 import { requestAfterKey, SLOW_TEXTS } from './slow-texts.ts';
 
@@ -17,7 +16,7 @@ describe('the language server', () => {
   after(() => editor.close());
 
   for (const [name, marked] of Object.entries(SLOW_TEXTS)) {
-    itLong(`answers every request after a key that changes ${name}`, async () => {
+    it(`answers every request after a key that changes ${name}`, async () => {
       const offset = marked.indexOf('|');
       await editor.open(marked.replace('|', '0'));
       await requestAfterKey(editor, offset);

@@ -1,11 +1,10 @@
 /** A topology that is too slow for a key press is checked in the thread of the language server. */
 import assert from 'node:assert/strict';
-import { itLong } from '../size.ts';
 import { until } from '../vscode/harness/until.ts';
 import { startProcessEditor } from './memory-editor.ts';
 
 describe('a slow topology', () => {
-  itLong('has its error marked at the line, also inside another topology', async () => {
+  it('has its error marked at the line, also inside another topology', async () => {
     const editor = await startProcessEditor([], {});
     try {
       await editor.open(`topology slow(k: count) {

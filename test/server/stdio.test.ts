@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CompletionItem, CompletionList, MarkupContent } from 'vscode-languageserver';
 import { PLAN_VERSION } from '../../runtime/api/plan.ts';
-import { cases, itLong } from '../size.ts';
+import { cases } from '../size.ts';
 import { type PlainClient, startServer } from './plain-client.ts';
 
 const URI = 'file:///somewhere/pod.syncline';
@@ -61,13 +61,13 @@ describe('the language server over standard streams', () => {
   }
   after(() => shared?.child.kill('SIGKILL'));
 
-  itLong('responds with an error to an invalid request', async () => {
+  it('responds with an error to an invalid request', async () => {
     const server = await sharedServer();
     const nowhere = { textDocument: { uri: 'file:///nowhere.syncline' }, position: { line: 0, character: 0 } };
     await assert.rejects(server.request('textDocument/hover', nowhere), /No document found/);
   });
 
-  itLong('returns code lenses to clients that have the command, with icons only if the client shows them', async () => {
+  it('returns code lenses to clients that have the command, with icons only if the client shows them', async () => {
     const text =
       'experiment sizes {\n  allreduce size on ring(4, bandwidth: 1 GB/s) using ring\n  vary size = [1 MiB, 2 MiB]\n}\n';
     const titles = async (options?: object) => {
@@ -82,7 +82,7 @@ describe('the language server over standard streams', () => {
     assert.deepEqual(await titles({ commands: ['syncline.runExperiment'], icons: false }), ['Run (2 points)']);
   });
 
-  itLong('offers Tune each method as an edit to clients without its command', async () => {
+  it('offers Tune each method as an edit to clients without its command', async () => {
     const server = await sharedServer();
     const uri = 'file:///somewhere/rates.syncline';
     const text = 'experiment e {\n  train quadratic with m for 5 steps\n  vary m = [sgd(0.1), adam(0.1)]\n}\n';
@@ -95,7 +95,7 @@ describe('the language server over standard streams', () => {
     );
   });
 
-  itLong('sends diagnostics under the URI as the editor spelled it', async () => {
+  it('sends diagnostics under the URI as the editor spelled it', async () => {
     const server = await sharedServer();
     for (const uri of ['file:///C:/runs/a.syncline', 'file:///c%3A/runs/b.syncline', 'file:///C:/runs/c(1).syncline']) {
       server.notify('textDocument/didOpen', { textDocument: { uri, languageId: 'syncline', version: 1, text: TEXT } });
@@ -104,7 +104,7 @@ describe('the language server over standard streams', () => {
     }
   });
 
-  itLong('responds to a completion request directly after a text was opened', async () => {
+  it('responds to a completion request directly after a text was opened', async () => {
     // A new server, so that the first request also arrives during its start.
     const server = start('--stdio');
     await initialized(server);
@@ -119,7 +119,7 @@ describe('the language server over standard streams', () => {
     }
   });
 
-  itLong('sends the documentation of a completion item on request to an editor that asks for it later', async () => {
+  it('sends the documentation of a completion item on request to an editor that asks for it later', async () => {
     const server = start('--stdio');
     const completion = { completionItem: { resolveSupport: { properties: ['documentation'] } } };
     await server.request('initialize', {
@@ -189,7 +189,7 @@ describe('the language server over standard streams', () => {
     assert.equal(server.stderr(), '');
   });
 
-  itLong('checks a file again when its network file has changed on the disk', async () => {
+  it('checks a file again when its network file has changed on the disk', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'syncline-'));
     const [uri, data] = ['main.syncline', 'pair.dat'].map((name) => pathToFileURL(join(folder, name)).href);
     const codes = (...expected: string[]) =>
@@ -209,7 +209,7 @@ describe('the language server over standard streams', () => {
     rmSync(folder, { recursive: true });
   });
 
-  itLong('watches files outside of the open folders', async () => {
+  it('watches files outside of the open folders', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'syncline-'));
     const opened = join(folder, 'opened');
     mkdirSync(opened);
@@ -233,7 +233,7 @@ describe('the language server over standard streams', () => {
     rmSync(folder, { recursive: true });
   });
 
-  itLong('asks the client to watch all files', async () => {
+  it('asks the client to watch all files', async () => {
     const server = start('--stdio');
     const capabilities = { workspace: { didChangeWatchedFiles: { dynamicRegistration: true } } };
     await server.request('initialize', { processId: process.pid, rootUri: null, capabilities });
@@ -246,7 +246,7 @@ describe('the language server over standard streams', () => {
     assert.deepEqual(registrations[0].registerOptions, { watchers: [{ globPattern: '**/*' }] });
   });
 
-  itLong('reads files with other encodings, and reports unreadable ones at their import', async () => {
+  it('reads files with other encodings, and reports unreadable ones at their import', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'syncline-'));
     writeFileSync(join(folder, 'old.syncline'), '/* Größe */ let a = 1\n', 'latin1');
     writeFileSync(join(folder, 'wide.syncline'), '\ufefflet n = 4\n', 'utf16le');
@@ -265,7 +265,7 @@ describe('the language server over standard streams', () => {
     rmSync(folder, { recursive: true });
   });
 
-  itLong('exits with 1 after `exit` without `shutdown`', async () => {
+  it('exits with 1 after `exit` without `shutdown`', async () => {
     const server = start('--stdio');
     await initialized(server);
     server.notify('exit');
@@ -279,7 +279,7 @@ describe('the language server over standard streams', () => {
     assert.equal(await server.closed, 1);
   });
 
-  itLong('prints its usage if the arguments name no connection', async () => {
+  it('prints its usage if the arguments name no connection', async () => {
     const bare = start();
     assert.equal(await bare.closed, 2);
     assert.match(bare.stderr(), /^Usage: syncline-language-server --stdio /);

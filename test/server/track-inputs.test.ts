@@ -8,13 +8,12 @@ import { createMessageConnection, StreamMessageReader, StreamMessageWriter } fro
 import type { RunInput } from '../../runtime/api/run-input.ts';
 import { bundle } from '../bundles.ts';
 import { inFolder } from '../cli/call-cli.ts';
-import { itLong } from '../size.ts';
 import { until } from '../vscode/harness/until.ts';
 
 const text = 'import "./lib/shared.syncline"\nlet b = a\n';
 
 describe('the inputs of an open document', () => {
-  itLong('are announced when an import in the workspace changes, even if the editor misses that', () =>
+  it('are announced when an import in the workspace changes, even if the editor misses that', () =>
     inFolder({ 'main.syncline': text, 'lib/shared.syncline': 'let a = 1\n' }, async ({ path: folder }) => {
       const server = spawn(process.execPath, [bundle('server.cjs'), '--stdio']);
       const editor = createMessageConnection(
@@ -47,6 +46,5 @@ describe('the inputs of an open document', () => {
         server.kill();
         await ended;
       }
-    }),
-  );
+    }));
 });

@@ -9,7 +9,6 @@ import { createTrialThread } from '../../server/trial-thread.ts';
 import { bundle } from '../bundles.ts';
 import { inFolder } from '../cli/call-cli.ts';
 import { anyExperimentOf } from '../language/experiment-of.ts';
-import { describeLong, itLong } from '../size.ts';
 import { until } from '../vscode/harness/until.ts';
 import { startProcessEditor } from './memory-editor.ts';
 
@@ -21,7 +20,7 @@ experiment e { train quadratic([1]) with root for 20 steps }
 
 const { None } = Cancellation.CancellationToken;
 
-describeLong('trial runs in the editor', () => {
+describe('trial runs in the editor', () => {
   it('mark an open file, and follow its edits, the setting and the trust', async () => {
     const editor = await startProcessEditor([], {});
     const isTrial = ({ code }: Diagnostic): boolean => code === 'train/trial';
@@ -63,7 +62,7 @@ describe('the thread for trial runs', () => {
     'hangs when it is cancelled': 'for (;;);',
   };
   for (const [what, statement] of Object.entries(BREAKDOWNS))
-    itLong(`gives no failure if it ${what}, and is replaced for the next trial`, () =>
+    it(`gives no failure if it ${what}, and is replaced for the next trial`, () =>
       inFolder({}, async (folder) => {
         const script = path.join(folder.path, 'thread.cjs');
         const onOrder = (answer: string): void =>
@@ -79,10 +78,9 @@ describe('the thread for trial runs', () => {
         assert.deepEqual(await broken, []);
         onOrder('parentPort.postMessage([{ message: "found" }])');
         assert.deepEqual(await tryTraining(plan, builtinCatalog, None), [{ message: 'found' }]);
-      }),
-    );
+      }));
 
-  itLong('finds what `syncline check` finds', async () => {
+  it('finds what `syncline check` finds', async () => {
     const [failure] = await createTrialThread(bundle('server.cjs'))(
       await anyExperimentOf(FAILING),
       builtinCatalog,

@@ -10,7 +10,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { setInterruptionPeriod } from 'langium';
 import { edit } from '../language/mutations.ts';
-import { bySize, itLong } from '../size.ts';
+import { bySize } from '../size.ts';
 import { requestAll } from './all-requests.ts';
 import { type MemoryEditor, startMemoryEditor } from './memory-editor.ts';
 import { wrongTexts } from './wrong-texts.ts';
@@ -61,11 +61,11 @@ describe('an editor gets an answer to every request', () => {
   before(() => setInterruptionPeriod(0));
   after(() => setInterruptionPeriod(10));
 
-  itLong('while the examples are typed', () => typed(EXAMPLES));
+  it('while the examples are typed', () => typed(EXAMPLES));
 
-  itLong('while wrong lines are typed', () => typed(wrongTexts()));
+  it('while wrong lines are typed', () => typed(wrongTexts()));
 
-  itLong('after random edits', async () => {
+  it('after random edits', async () => {
     const editor = await startMemoryEditor();
     const property = fc.asyncProperty(
       fc.constantFrom(...EXAMPLES),

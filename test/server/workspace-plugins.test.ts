@@ -9,7 +9,6 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import type { PluginOptions } from '../../server/plugin-messages.ts';
 import { createWorkspacePlugins, type WorkspacePlugins } from '../../server/workspace-plugins.ts';
 import { hostFromBundles } from '../bundles.ts';
-import { itLong } from '../size.ts';
 import { until } from '../vscode/harness/until.ts';
 
 const PLAIN: PluginOptions = { contributed: [], modules: [] };
@@ -50,7 +49,7 @@ describe('plugins of a workspace', () => {
   const saidOf = (name: string) =>
     (published.get(name) ?? []).map(({ message, range: { start } }) => [start.line, start.character, message]);
 
-  itLong('are reported as loading until they are loaded', async () => {
+  it('are reported as loading until they are loaded', async () => {
     write('syncline.config.json', '{ "plugins": ["./plugins/star.ts"] }');
     const { catalogOf, settled } = open({ ...PLAIN, trusted: true });
     const why = (name: string) => catalogOf(uri('a.syncline')).missing?.(name, 'topology');
@@ -63,7 +62,7 @@ describe('plugins of a workspace', () => {
     assert.equal(why('moon'), undefined);
   });
 
-  itLong('are those of the nearest configuration, once the workspace is trusted', async () => {
+  it('are those of the nearest configuration, once the workspace is trusted', async () => {
     write('syncline.config.json', '{ "plugins": ["./plugins/star.ts"] }');
     write('inner/syncline.config.json', '{ "plugins": [] }');
     const { catalogOf, refsOf, settled, update } = open({ ...PLAIN, trusted: false });
@@ -88,7 +87,7 @@ describe('plugins of a workspace', () => {
     assert.equal(catalogOf('untitled:Untitled-1').find('topology', 'star'), undefined);
   });
 
-  itLong('are loaded for an editor without workspace trust if the folder is trusted on this machine', async () => {
+  it('are loaded for an editor without workspace trust if the folder is trusted on this machine', async () => {
     write('syncline.config.json', '{ "plugins": ["./plugins/star.ts"] }');
     const { catalogOf, settled, filesChanged } = open(PLAIN);
     assert.match(catalogOf(uri('a.syncline')).missing?.('star') ?? '', /; `syncline trust` in its folder allows/);
@@ -99,7 +98,7 @@ describe('plugins of a workspace', () => {
     assert.ok(catalogOf(uri('a.syncline')).find('topology', 'star'));
   });
 
-  itLong('follow edits of their files, and report mistakes in the configuration at their place', async () => {
+  it('follow edits of their files, and report mistakes in the configuration at their place', async () => {
     write('syncline.config.json', '{\n  "plugins": ["./plugins/star.ts", "./plugins/nowhere.ts"],\n  "plugin": []\n}');
     const { catalogOf, settled } = open({ ...PLAIN, trusted: true });
     const star = () => catalogOf(uri('a.syncline')).find('topology', 'star');
@@ -134,7 +133,7 @@ describe('plugins of a workspace', () => {
     await until('the imported file is read again', () => !catalogOf(uri('a.syncline')).pending?.() && links() === 14);
   });
 
-  itLong('that exceed the configured limit are reported in the configuration', async () => {
+  it('that exceed the configured limit are reported in the configuration', async () => {
     write('loop.mjs', 'for (;;);');
     write('syncline.config.json', '{ "plugins": ["./loop.mjs"], "pluginTimeoutSeconds": 0.1 }');
     await open({ ...PLAIN, trusted: true }).settled([uri('a.syncline')]);
@@ -156,7 +155,7 @@ describe('plugins of a workspace', () => {
     assert.deepEqual(saidOf('syncline.config.json'), []);
   });
 
-  itLong('of extensions and settings are for every file; two of one name clash', async () => {
+  it('of extensions and settings are for every file; two of one name clash', async () => {
     write('syncline.config.json', '{ "plugins": ["./plugins/star.ts"] }');
     const contributed = [
       { extension: 'ada.stars', module: './star.ts', from: `${uri('plugins')}/`, kinds: { topology: ['star'] } },

@@ -13,7 +13,7 @@ import { boundKind } from '../../runtime/bodies/bind-kinds.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { type Folder, inFolderWithSharedPlugins } from '../cli/call-cli.ts';
 import { anyExperimentOf } from '../language/experiment-of.ts';
-import { cases, itLong } from '../size.ts';
+import { cases } from '../size.ts';
 import { DIFFERENCES, WITHOUT_EFFECT } from './differences.ts';
 import {
   experimentName,
@@ -109,7 +109,7 @@ const BUILT_IN_DATA: Readonly<Record<FamilyName, string>> = {
 };
 
 describe('twins of built-in problems', () => {
-  itLong('agree in numbers, answers, notes, columns, cautions, explanations and weights', () =>
+  it('agree in numbers, answers, notes, columns, cautions, explanations and weights', () =>
     inFolderWithSharedPlugins(FILES, async (folder) => {
       const reports: ExperimentReport[] = [];
       for (const version of VERSIONS) {
@@ -139,10 +139,9 @@ describe('twins of built-in problems', () => {
         for (const [k, twin] of TWINS.entries()) for (const name of differing(builtIn, twins[k])) found[twin].add(name);
       }
       for (const twin of TWINS) assert.deepEqual([...found[twin]].sort(), listed(twin, 'observations'), twin);
-    }),
-  );
+    }));
 
-  itLong('do not recommend a learning rate at which the test loss of a written softmax overflows', () => {
+  it('do not recommend a learning rate at which the test loss of a written softmax overflows', () => {
     const unstable = FILES['twins.syncline'].replace('scores - max(scores, over: columns)', 'scores');
     return inFolderWithSharedPlugins({ ...FILES, 'twins.syncline': unstable }, async (folder) => {
       const observed = await observeCommands(folder, 'softmax', 'written');
@@ -150,7 +149,7 @@ describe('twins of built-in problems', () => {
     });
   });
 
-  itLong('have each optional field of a built-in problem, unless a difference names it', async () => {
+  it('have each optional field of a built-in problem, unless a difference names it', async () => {
     const plugin = await import(pathToFileURL(path.resolve('test/twins/plugin.mjs')).href);
     const missing = { written: new Set<string>(), plugin: new Set<string>() };
     for (const [index, family] of FAMILY_NAMES.entries()) {
@@ -169,7 +168,7 @@ describe('twins of built-in problems', () => {
     for (const twin of TWINS) assert.deepEqual([...missing[twin]].sort(), listed(twin, 'fields'), twin);
   });
 
-  itLong('tell the user of each difference', () => {
+  it('tell the user of each difference', () => {
     const head = `import "./twins.syncline"
       let data = prepared(fromCsv("./logistic_plain.csv", label: "y"), validation: 20%)
       optimizer inverseSmoothness { x = x - gradient / smoothness }`;

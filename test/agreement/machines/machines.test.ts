@@ -1,7 +1,7 @@
 /** The laws of `laws.ts` on random machines. `SYNCLINE_SEED` gives other machines. */
 import assert from 'node:assert/strict';
 import { seededStream } from '../../seeded.ts';
-import { bySize, itLong } from '../../size.ts';
+import { bySize } from '../../size.ts';
 import { type Violation, violationsOn } from './laws.ts';
 import { randomMachine, upTo } from './machine.ts';
 
@@ -12,14 +12,14 @@ describe('one machine has one time', () => {
   const violations: Violation[] = [];
 
   for (const batch of upTo(N_MACHINES / PER_TEST))
-    itLong(`no time beats its bound, and no healthy cable is called slow, in batch ${batch}`, async () => {
+    it(`no time beats its bound, and no healthy cable is called slow, in batch ${batch}`, async () => {
       for (const nth of upTo(PER_TEST)) {
         const random = seededStream(`machine ${batch} ${nth}`);
         violations.push(...(await violationsOn(randomMachine(random), random)));
       }
     });
 
-  itLong('at most one violation in ten machines lacks a true note', () => {
+  it('at most one violation in ten machines lacks a true note', () => {
     const silent = violations.filter(({ isExplained }) => !isExplained).map(({ description }) => description);
     const summary = `${violations.length} violations, ${silent.length} without a true note`;
     if (process.env.SYNCLINE_SEED) console.log([summary, ...silent].join('\n'));

@@ -11,7 +11,7 @@ import { ListRootsRequestSchema } from '@modelcontextprotocol/sdk/types.js';
 import { bundle } from '../../bundles.ts';
 import { linkFolder } from '../../link-folder.ts';
 import { createGatedProject, isRunning } from '../../runtime/host/plugins/gated-plugin.ts';
-import { itLong, sample } from '../../size.ts';
+import { sample } from '../../size.ts';
 import { RINGS } from '../sample-files.ts';
 
 describe('syncline mcp', () => {
@@ -69,7 +69,7 @@ describe('syncline mcp', () => {
     await assert.rejects(call('simulate', {}), { code: -32602 });
   });
 
-  itLong('ends the processes of plugins with each call, and notices an edit', async () => {
+  it('ends the processes of plugins with each call, and notices an edit', async () => {
     const project = createGatedProject();
     const own = await connect(['--plugin', project.plugin]);
     try {
@@ -83,13 +83,13 @@ describe('syncline mcp', () => {
     }
   });
 
-  itLong('plans a training, and names the best division', async () => {
+  it('plans a training, and names the best division', async () => {
     const answer = await call('plan', { model: 'llama3_8b', machine: 'h100(nodes: 1)', tokens: '100B' });
     assert.match(answer, /\n`tp = \d, [^`]*` is best: [\d.]+ days.*\nthe file that was run:\n.* for 1e11 tokens\n/s);
     assert.match(await call('plan', { model: 'llama3_8b', machine: 'h100(1)', tokens: 'many' }), /^error: `tokens`/);
   });
 
-  itLong('diagnoses a log that may be read', async () => {
+  it('diagnoses a log that may be read', async () => {
     cpSync('templates/nccl-tests.txt', path.join(opened, 'run.log'));
     assert.match(await call('diagnose', { file: 'run.log' }), /^# `run.log`\n.*\| size \| measured/s);
     assert.match(await call('diagnose', { file: path.join(other, 'rows.csv') }), /^error: .* is not in a folder/);
@@ -106,7 +106,7 @@ describe('syncline mcp', () => {
     );
   });
 
-  itLong('runs a file with other values, and reports claims and figures', async () => {
+  it('runs a file with other values, and reports claims and figures', async () => {
     const text = await call('run', { file: 'rings.syncline', set: { size: '2 MiB' } });
     assert.match(text, /^rings: Two ways round\n/);
     assert.match(text, /claim holds, line 9: stepsPerPhase == 15 \(measured 15 /);
@@ -117,7 +117,7 @@ describe('syncline mcp', () => {
     );
   });
 
-  itLong('reports progress', async () => {
+  it('reports progress', async () => {
     const seen: number[] = [];
     const first = 'experiment first { allreduce 1 MB on ring(2, bandwidth: 1 GB/s) using ring }\n';
     const text = first + RINGS.replace('[1 MiB, 2 MiB]', '1 MiB .. 400 MiB by 1 MiB');
@@ -128,7 +128,7 @@ describe('syncline mcp', () => {
     assert.ok(seen.length > 100 && seen.every((progress, i) => progress === i + 1));
   });
 
-  itLong('reads binary data and folders of text, only where they are open', async () => {
+  it('reads binary data and folders of text, only where they are open', async () => {
     const on = (data: string) =>
       call('check', { text: `experiment x {\n  train ${data} with sgd(lr: 1) for 1 steps\n}\n` });
     for (const each of [opened, other]) {
@@ -146,7 +146,7 @@ describe('syncline mcp', () => {
     }
   });
 
-  itLong('reads only files of folders that are open or named', async () => {
+  it('reads only files of folders that are open or named', async () => {
     const refusal = /^error: .*not in a folder that the user has opened or named/;
     assert.match(await call('check', { file: path.join(other, 'secret.syncline') }), refusal);
     assert.match(await call('check', { file: '../other/secret.syncline' }), refusal);
@@ -163,14 +163,14 @@ describe('syncline mcp', () => {
     await named.close();
   });
 
-  itLong('reads no file for a client without roots, also not in the folder where it was started', async () => {
+  it('reads no file for a client without roots, also not in the folder where it was started', async () => {
     const bare = await connect([]);
     assert.match(await call('check', { file: 'other/secret.syncline' }, bare), /^error: .*not in a folder/);
     assert.match(await call('check', { text: 'import "./other/secret.syncline"\n' }, bare), /not read, because/);
     await bare.close();
   });
 
-  itLong('keeps to the named folders if a client announces roots and sends none', async () => {
+  it('keeps to the named folders if a client announces roots and sends none', async () => {
     const silent = await connect([opened], other);
     silent.removeRequestHandler('roots/list');
     assert.match(await call('check', { file: 'rings.syncline' }, silent), /^no errors/);

@@ -6,7 +6,6 @@ import type { Experiment } from '../../../runtime/api/plan.ts';
 import type { RunRecord } from '../../../runtime/api/run.ts';
 import { encodeRecord } from '../../../runtime/base/records/encode.ts';
 import { createRunReader } from '../../../runtime/host/records/run-reader.ts';
-import { itLong } from '../../size.ts';
 import { until } from '../../vscode/harness/until.ts';
 
 /** Three sizes, with a bare chart of nothing but the axis itself. */
@@ -133,7 +132,7 @@ describe('run session', () => {
     assert.deepEqual([state, report?.rows.length], ['cancelled', 1]);
   });
 
-  itLong('has a row for every point so far', async () => {
+  it('has a row for every point so far', async () => {
     const { session, send, hasRead } = startRun();
     send(header);
     await hasRead(0);
@@ -150,7 +149,7 @@ describe('run session', () => {
     session.cancel();
   });
 
-  itLong('asks for each of the first points after a slow start of the reader', async () => {
+  it('asks for each of the first points after a slow start of the reader', async () => {
     const { session, asked, send } = startRun(() => setTimeout(400));
     send(header);
     await until('the header is read', () => session.view().report !== null);

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { labelColumns, tableExperiment } from '../../../client/start/table-experiment.ts';
 import templates from '../../../templates/list.json' with { type: 'json' };
 import { inFolder } from '../../cli/call-cli.ts';
-import { itLong } from '../../size.ts';
 
 const TEMPLATE = readFileSync('templates/compare-optimizers.syncline', 'utf8');
 const ROWS = Array.from({ length: 30 }, (_, i) => `${i % 7};${i % 2 ? 'yes' : 'no'};${1000.5 * i + (i % 3)}`);
@@ -36,7 +35,7 @@ describe('an experiment for a table', () => {
     ['is "$&" ok', 'softmaxRegression'],
     ['price', 'leastSquares'],
   ]) {
-    itLong(`has ${problem} for the column ${label}`, () => {
+    it(`has ${problem} for the column ${label}`, () => {
       const text = tableExperiment(TEMPLATE, 'my table.csv', TABLE, label);
       assert.ok(text.includes(`= ${problem}(`));
       return inFolder({ 'my table.csv': TABLE, 'e.syncline': text }, async ({ call }) => {

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import type { Note } from '../../../runtime/api/note.ts';
 import type { ExperimentReport } from '../../../runtime/api/report.ts';
 import { overviewOf } from '../../../runtime/report/overview/overview.ts';
-import { itLong } from '../../size.ts';
 import { lastReport, tune } from './tuning-harness.ts';
 
 const study = (train: string, methods: string, ...lines: readonly string[]): string =>
@@ -94,7 +93,7 @@ describe('the tuned parameter', () => {
     assert.equal(noteOf(report, 'search/not-tuned'), undefined);
   });
 
-  itLong('leaves second rates, which the result names', async () => {
+  it('leaves second rates, which the result names', async () => {
     const body = `state start = x
       x = x - client * gradient
       let delta = average(x) - start
@@ -147,7 +146,7 @@ describe('a narrow lead after tuning', () => {
     assert.match(String(noteOf(report, NARROW)?.text), /by only 4\.\d %.* Raise the budget/);
   });
 
-  itLong('counts the interval against the lead, and asks for seeds only while they are few', async () => {
+  it('counts the interval against the lead, and asks for seeds only while they are few', async () => {
     const lines = ['search lr = [0.01, 0.1]', 'minimize loss'];
     const onOne = noteOf(await scaled(1.5, 0.5, ...lines), NARROW);
     assert.ok(Number(onOne?.data?.lead) > 0.1, onOne?.text);
@@ -167,7 +166,7 @@ describe('a tuned race', () => {
       ),
     );
 
-  itLong('is won by time, although the best rates begin with a spike and the slower method ends lower', async () => {
+  it('is won by time, although the best rates begin with a spike and the slower method ends lower', async () => {
     const report = await race('100 MB');
     const [byTime, byLoss] = report.comparison!.criteria;
     assert.deepEqual(
@@ -177,7 +176,7 @@ describe('a tuned race', () => {
     assert.equal(noteOf(report, 'search/narrow-lead'), undefined);
   });
 
-  itLong('shows its times without a star if they name no winner', async () => {
+  it('shows its times without a star if they name no winner', async () => {
     const report = await race('1 MB');
     assert.deepEqual([report.comparison!.criteria[0].form, resultOf(report).winner], ['arrival', undefined]);
     assert.ok(overviewOf(report).table?.rows.every(({ cells }) => cells.every(({ mark }) => !mark)));

@@ -1,7 +1,7 @@
 /** The first method after **Tune each method** must be among the leaders of a grid that is four times as fine, with other seeds. */
 import assert from 'node:assert/strict';
 import type { ExperimentReport } from '../../../runtime/api/report.ts';
-import { IS_EXHAUSTIVE, itLong } from '../../size.ts';
+import { IS_EXHAUSTIVE } from '../../size.ts';
 import { lastReport, tune } from './tuning-harness.ts';
 
 const IRIS = 'softmaxRegression(iris, batch: 4)';
@@ -39,7 +39,7 @@ const COMPARISONS = [
 const rankingOf = ({ comparison }: ExperimentReport) => comparison!.criteria[0].conditions[0];
 
 describe('the winner after Tune each method', () => {
-  itLong('leads a fine grid in 85 % of the comparisons', async () => {
+  it('leads a fine grid in 85 % of the comparisons', async () => {
     const comparisons = IS_EXHAUSTIVE ? COMPARISONS : COMPARISONS.slice(0, 1);
     const wrong: string[] = [];
     for (const [problem, rest, methods] of comparisons) {

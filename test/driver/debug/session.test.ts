@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { PassThrough } from 'node:stream';
 import { SynclineDebugSession } from '../../../driver/debug/session.ts';
 import { testEnvironment } from '../../cli/call-cli.ts';
-import { itLong } from '../../size.ts';
 import { startAdapter } from './dap-client.ts';
 
 const SETUP = `topology pod = torus(4, bandwidth: 1 GB/s, latency: 5 µs)
@@ -84,7 +83,7 @@ describe('syncline dap', () => {
     assert.match(client.output(), /The run has ended: loss = /);
   });
 
-  itLong('steps through the statements of an imported, recursive function', async () => {
+  it('steps through the statements of an imported, recursive function', async () => {
     const library = 'fn total(k: count) {\n  if k == 0 { return 0 }\n  let rest = total(k - 1)\n  return k + rest\n}\n';
     const text = `import "./library.syncline"\n${SETUP}algorithm a {\n  let sum = total(2)\n  run allreduce 0 on 0 ..< n using direct\n}
       experiment e { allreduce 1 MiB on pod using a }`;
@@ -99,7 +98,7 @@ describe('syncline dap', () => {
     assert.match(await client.move('next'), /run allreduce/);
   });
 
-  itLong('stops in a filtered loop, and reads unpacked names and ranges', async () => {
+  it('stops in a filtered loop, and reads unpacked names and ranges', async () => {
     const method = `optimizer o {
       let (g, rate) = (gradient, 0.1)
       let (low, high) = 2 .. 3
@@ -114,7 +113,7 @@ describe('syncline dap', () => {
     assert.equal(await client.evaluate('sum(low .. high) * rate'), '0.5');
   });
 
-  itLong('stops once at an update in an algorithm', async () => {
+  it('stops once at an update in an algorithm', async () => {
     client = startInProcess(`${SETUP}algorithm a {
       let hits = [0]
       hits[floor(random())] += 1
@@ -125,7 +124,7 @@ describe('syncline dap', () => {
     assert.match(await client.move('next'), /run allreduce/);
   });
 
-  itLong('stops once at an update, and reads chains and the vectors of `zip`', async () => {
+  it('stops once at an update, and reads chains and the vectors of `zip`', async () => {
     client = startInProcess(`optimizer o {
       for (w, g) in zip([0.5], [gradient]) {
         x[floor(random())] += 1
@@ -138,7 +137,7 @@ describe('syncline dap', () => {
     await assert.rejects(client.evaluate('x += 1'), /cannot change a run/);
   });
 
-  itLong('stops in the functions of a method, whether they are inlined or called', async () => {
+  it('stops in the functions of a method, whether they are inlined or called', async () => {
     const functions = `fn halved(v: vector) {\n  let half = v / 2\n  return half\n}
       fn bits(k: count) {\n  let count = 0\n  while 2 ^ count <= k { count = count + 1 }\n  return count\n}
       optimizer o { x = x - 0.1 * average(halved(gradientAt(x))) / bits(step + 1) }\n`;
@@ -153,7 +152,7 @@ describe('syncline dap', () => {
     assert.deepEqual(await client.variables('Variables'), { k: '4', count: '3' });
   });
 
-  itLong('shows an asynchronous server as a thread, and reads, completes and copies values', async () => {
+  it('shows an asynchronous server as a thread, and reads, completes and copies values', async () => {
     const text = (steps: number): string => `optimizer damped {
       let scale = 1 / (1 + staleness)
       x = x - scale * gradient
@@ -189,7 +188,7 @@ describe('syncline dap', () => {
     assert.match(await client.move('next'), /^step, worker 4, .*measure damping/);
   });
 
-  itLong('shows the value that a `measure` line has just computed', async () => {
+  it('shows the value that a `measure` line has just computed', async () => {
     client = startInProcess(
       `${SETUP}optimizer o {\nmeasure m = 10 * step + worker\nx = x - 0.1 * average(gradientAt(x))\n}\n${train('o')}`,
     );
@@ -197,7 +196,7 @@ describe('syncline dap', () => {
     assert.equal(await client.evaluate('m'), '32');
   });
 
-  itLong('goes back beyond the moments that it has kept', async () => {
+  it('goes back beyond the moments that it has kept', async () => {
     client = startInProcess(SETUP + TRACKING + train('tracking(lr: 0.001)', 1000));
     await client.start([{ at: 'last = g', condition: 'step == 5 or step == 900' }]);
     const early = await client.evaluate('x[0]');
@@ -211,7 +210,7 @@ describe('syncline dap', () => {
     assert.equal(await client.move('reverseContinue'), 'entry, worker 0, tracking (step 0): state y = 0');
   });
 
-  itLong('steps into functions, compressors, optimizers and problems, also in imported files', async () => {
+  it('steps into functions, compressors, optimizers and problems, also in imported files', async () => {
     const library = `fn twice(v: vector) = 2 * v
 compressor signs {
   result = sign(v)
@@ -243,7 +242,7 @@ optimizer plain {
     assert.equal(await client.move('continue'), 'breakpoint, worker 3, signs (step 7): result = sign(v)');
   });
 
-  itLong('counts a penalty in the gradient, and evaluates one in a loss', async () => {
+  it('counts a penalty in the gradient, and evaluates one in a loss', async () => {
     const problem = `problem ridge {
       state w = [3]
       let size = penalty(w[0] ^ 2)
@@ -270,7 +269,7 @@ optimizer plain {
     assert.equal((await client.variables('Variables', 'x')).shape, '3 x 4');
   });
 
-  itLong('says that a breakpoint is never reached, unless a body of the point calls its function', async () => {
+  it('says that a breakpoint is never reached, unless a body of the point calls its function', async () => {
     client = startInProcess(`fn ofColumn(k: count) { return k + 1 }
 fn ofArgument(k: count) = k + 2
 fn ofBody(k: count) { return k + 3 }
@@ -294,7 +293,7 @@ experiment e {
     );
   });
 
-  itLong('prints logpoints, and says why a breakpoint is not valid', async () => {
+  it('prints logpoints, and says why a breakpoint is not valid', async () => {
     client = startInProcess(SETUP + TRACKING + train('tracking(lr: 0.1)', 2));
     await client.launch();
     const bound = await client.setBreakpoints([
@@ -314,7 +313,7 @@ experiment e {
     );
   });
 
-  itLong('stops before the statement that gives NaN, and at a failed `require`', async () => {
+  it('stops before the statement that gives NaN, and at a failed `require`', async () => {
     const failing = `optimizer failing {
   state v = 1
   v = sqrt(v - 0.3 * worker)
@@ -336,7 +335,7 @@ experiment e {
     assert.match(client.output(), /The run failed: early enough/);
   });
 
-  itLong('draws what a topology has built and what an incorrect algorithm has sent', async () => {
+  it('draws what a topology has built and what an incorrect algorithm has sent', async () => {
     client = startInProcess(`fn next(r: real, n: count) = (r + 1) mod n
 topology loop(n: count) {
   node gpu[n]
@@ -373,7 +372,7 @@ experiment e {
     assert.match(client.output(), /The run failed: .*contribution/);
   });
 
-  itLong('stops in a called algorithm, and shows the chunks after the call', async () => {
+  it('stops in a called algorithm, and shows the chunks after the call', async () => {
     client = startInProcess(`algorithm swap {
   step {
     reduce 0 from 0 to 1 via shortestPath(0, 1)
@@ -396,14 +395,14 @@ experiment e { allreduce 8 MB on ring(4, bandwidth: 1 GB/s) using own }`);
     assert.equal(await client.move('continue'), 'terminated');
   });
 
-  itLong('debugs a search at its first values', async () => {
+  it('debugs a search at its first values', async () => {
     const search = train('tracking(lr: rate)').replace('steps', 'steps\nsearch rate = 0.01 .. 1 log\nminimize gap');
     client = startInProcess(SETUP + TRACKING + search);
     assert.match(await client.start([], { stopOnEntry: true }), /^entry/);
     assert.equal(await client.evaluate('lr'), '0.01');
   });
 
-  itLong('pauses a long run, and refuses a launch with a sentence', async () => {
+  it('pauses a long run, and refuses a launch with a sentence', async () => {
     client = startAdapter(SETUP + TRACKING + train('tracking(lr: 0.1)', 5_000_000));
     await assert.rejects(client.launch({ experiment: 'other' }), /expected an experiment `other` .*found `e`/);
     await assert.rejects(client.launch({ point: { rate: 1 } }), /no axis `rate`/);

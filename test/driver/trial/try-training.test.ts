@@ -14,7 +14,7 @@ import { rounded } from '../../../runtime/report/answers/words.ts';
 import { examplesOf } from '../../../scripts/site/examples-of-page.ts';
 import { pagesIn } from '../../../scripts/site/markdown.ts';
 import { analyze } from '../../language/marks.ts';
-import { bySize, itLong } from '../../size.ts';
+import { bySize } from '../../size.ts';
 
 async function planOf(text: string): Promise<Experiment> {
   const { planned, issues } = await analyze(text);
@@ -40,7 +40,7 @@ const failingAt = (step: number, statements = '', problem = 'softmaxRegression(i
   experiment e { train ${problem} with late for 100_000 steps }`;
 
 describe('the budget of a trial run', () => {
-  itLong('reaches about 800 steps of a softmax regression on digits with four workers', async () => {
+  it('reaches about 800 steps of a softmax regression on digits with four workers', async () => {
     const jumpingAt = (step: number) => `
       schedule jump { result = if step < ${step} then 1 else 1e30 }
       experiment e { train softmaxRegression(digits, batch: 32) with sgd(0.1, schedule: jump) across workers(4) for 100_000 steps }`;
@@ -180,7 +180,7 @@ function truthsOf(plan: Experiment): readonly (readonly string[])[] {
 }
 
 describe('a failure of a trial run', () => {
-  itLong('also happens in the real run, at every point and seed', async () => {
+  it('also happens in the real run, at every point and seed', async () => {
     let nReported = 0;
     const numRuns = bySize({ reduced: 10, complete: 20, exhaustive: 600 });
     await fc.assert(
@@ -204,7 +204,7 @@ describe('a failure of a trial run', () => {
     assert.ok(nReported >= numRuns / 10, `only ${nReported} failures`);
   });
 
-  itLong('is not reported for the examples and the manual', async () => {
+  it('is not reported for the examples and the manual', async () => {
     const files = readdirSync('examples', { recursive: true, encoding: 'utf8' }).filter((file) =>
       file.endsWith('.syncline'),
     );

@@ -7,7 +7,7 @@ import { addTest, methodsOfExamples, runAdded, type Subject } from '../../author
 import { CORRECT_METHODS, SILENT_MISTAKES } from '../../authoring/planted-formulas.ts';
 import { inFolder } from '../../cli/call-cli.ts';
 import { type MemoryEditor, startMemoryEditor } from '../../server/memory-editor.ts';
-import { describeLong, IS_EXHAUSTIVE, itLong, sampleGenerated } from '../../size.ts';
+import { IS_EXHAUSTIVE, sampleGenerated } from '../../size.ts';
 
 const PLAIN = 'optimizer plain(lr: positive) {\n  x = x - lr * gradient\n}\n';
 const CLEAN = { failed: [], issues: [] };
@@ -19,7 +19,7 @@ async function textFor(subject: Subject): Promise<string> {
 
 const verdictOf = async (subject: Subject) => runAdded(subject, await textFor(subject));
 
-describeLong('an added test', () => {
+describe('an added test', () => {
   const strides = { reduced: 20, complete: 8 };
   // docs/evidence/authoring.md explains these exceptions.
   const missed = ['local-wrong-point', 'prox-sign', 'feedback-forgets'];
@@ -136,7 +136,7 @@ describe('Add a Test in the language server', () => {
     });
   }
 
-  itLong('offers edits to an editor without the command, in spite of an error elsewhere', async () => {
+  it('offers edits to an editor without the command, in spite of an error elsewhere', async () => {
     assert.deepEqual(await actionsAt(PLAIN, 1), []);
     const actions = await actionsAt(`${PLAIN}let other = unknown\n`, 1, 1);
     const titles = actions.map(({ title }) => title);
@@ -152,7 +152,7 @@ describe('Add a Test in the language server', () => {
     assert.match(action.disabled?.reason ?? '', /needs a value for `mode`/);
   });
 
-  itLong('says why no test fits', async () => {
+  it('says why no test fits', async () => {
     const cases: readonly (readonly [string, RegExp, string?])[] = [
       ['let a = 1', /Put the cursor/],
       [`${PLAIN}let a = (`, /syntax errors/],

@@ -6,7 +6,7 @@ import { FOLDS } from '../../../runtime/base/expr/folds.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import { NETWORK_FUNCTIONS } from '../../../runtime/bodies/functions/network-names.ts';
 import { WORDS } from '../../../runtime/bodies/methods/words/words.ts';
-import { itLong, sample } from '../../size.ts';
+import { sample } from '../../size.ts';
 import { labels, services, signature } from './editor-harness.ts';
 
 const block = (head: string) => (lines: string) => `${head} {\n  ${lines}\n}\n`;
@@ -87,7 +87,7 @@ describe('completion knows the whole language', () => {
     });
   }
 
-  itLong('offers each keyword of the grammar at one of these places', async () => {
+  it('offers each keyword of the grammar at one of these places', async () => {
     const missing = new Set(
       keywordsIn(services.Grammar)
         .map(({ value }) => value)
@@ -97,7 +97,7 @@ describe('completion knows the whole language', () => {
     assert.deepEqual([...missing], []);
   });
 
-  itLong('offers each function, and its signature with described parameters', async () => {
+  it('offers each function, and its signature with described parameters', async () => {
     const functions = [
       ...[...FUNCTIONS, ...FOLDS].map(({ name }) => ({ name, around: sweep })),
       ...NETWORK_FUNCTIONS.map(({ name }) => ({ name, around: algorithm })),

@@ -9,7 +9,7 @@ import { TextDocument } from 'vscode-languageserver-textdocument';
 import { formatChanges } from '../../../language/editor/formatting/format-text.ts';
 import { type Piece, piecesOf } from '../../../language/editor/formatting/pieces.ts';
 import { spellQuantity } from '../../../runtime/base/units/quantity.ts';
-import { cases, itLong } from '../../size.ts';
+import { cases } from '../../size.ts';
 import { printedFile } from '../print-file.ts';
 import { program } from '../programs.ts';
 import { atCursor, documentOf, parsed, services } from './editor-harness.ts';
@@ -313,7 +313,7 @@ describe('formatting of any text', () => {
     return known;
   };
 
-  itLong('gives the same result when repeated', async () => {
+  it('gives the same result when repeated', async () => {
     await fc.assert(
       fc.asyncProperty(respaced, async (text) => {
         const first = await once(text);
@@ -323,7 +323,7 @@ describe('formatting of any text', () => {
     );
   });
 
-  itLong('keeps every word and every comment, in order', async () => {
+  it('keeps every word and every comment, in order', async () => {
     await fc.assert(
       fc.asyncProperty(respaced, async (text) => {
         assert.deepEqual(wordsOf(await once(text)), wordsOf(text));

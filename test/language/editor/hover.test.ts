@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../size.ts';
 import { fileWith } from '../kind-in-text.ts';
 import { hover } from './editor-harness.ts';
 
@@ -80,7 +79,7 @@ describe('hover', () => {
       assert.equal(await hover(text), '', text);
   });
 
-  itLong('names every parameter of every kind of the catalog', async () => {
+  it('names every parameter of every kind of the catalog', async () => {
     for (const kind of builtinCatalog.kinds) {
       const found = await hover(fileWith(kind.category, `|${kind.examples[0]}`));
       for (const name of Object.keys(kind.params))

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { type InlayHint, Range } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { HINTS } from '../../../language/editor/hints/inlay-hints.ts';
-import { itLong } from '../../size.ts';
 import { documentOf, services } from './editor-harness.ts';
 
 const WHOLE = Range.create(0, 0, 1_000, 0);
@@ -129,7 +128,7 @@ experiment sizes "Sizes" {
     assert.deepEqual(shown.match(/«.*?»/g), ['«▸ 12 values»']);
   });
 
-  itLong('can be switched off, each kind by its setting', async () => {
+  it('can be switched off, each kind by its setting', async () => {
     const slow = 'experiment slow { train quadratic(dimension: 100) with sgd(lr: 0.1) for 50_000_000 steps }';
     const text = `${FILE}optimizer mine { x = x - average(gradientAt(x)) }\n${slow}\n`;
     const all = (await hinted(text)).match(/«.*?»/g)?.length ?? 0;

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { URI } from 'langium';
 import { CancellationToken, type Range } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { itLong } from '../../size.ts';
 import { atCursor, services, wholeHover } from './editor-harness.ts';
 
 const FILE = `topology pod = torus(8, 8, bandwidth: fast)
@@ -195,7 +194,7 @@ describe('rename', () => {
     return TextDocument.applyEdits(document.textDocument, edit?.changes?.[uri] ?? []);
   };
 
-  itLong('changes all uses, started at a use or at the declaration', async () => {
+  it('changes all uses, started at a use or at the declaration', async () => {
     for (const [piece, name] of [
       ['vary alg', 'alg'],
       ['time[alg', 'alg'],
@@ -245,7 +244,7 @@ let b = half(2)
     };
   };
 
-  itLong('are renamed with the arguments that name them, started at either', async () => {
+  it('are renamed with the arguments that name them, started at either', async () => {
     const ofFunction = text
       .replace('half(k: count) = k', 'half(new: count) = new')
       .replace('half(k: 4)', 'half(new: 4)');

@@ -10,7 +10,7 @@ import { createAnalyzer } from '../../../language/analyze.ts';
 import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
-import { cases, itLong, sample } from '../../size.ts';
+import { cases, sample } from '../../size.ts';
 import { fileOf, services } from './editor-harness.ts';
 
 const FILES: Readonly<Record<string, string>> = {
@@ -113,7 +113,7 @@ async function renamed({ file, offset }: Named, newName: string): Promise<typeof
 describe('a rename to a name that exists', () => {
   const before = resultsOf(FILES);
 
-  itLong('keeps the results, or is refused', async function () {
+  it('keeps the results, or is refused', async function () {
     if (process.env.RENAMES) this.timeout(0);
     const pairs = fc.tuple(fc.constantFrom(...DECLARED), fc.constantFrom(...NAMES));
     await fc.assert(

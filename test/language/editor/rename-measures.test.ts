@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { startServer } from '../../server/plain-client.ts';
-import { itLong } from '../../size.ts';
 import { atCursor, fileOf, services } from './editor-harness.ts';
 
 const optimizer = (name: string): string => `optimizer ${name}(lr: positive) {
@@ -54,7 +53,7 @@ describe('the name of a `measure` line', () => {
     );
   });
 
-  itLong('cannot take the name of a metric or an axis that the experiment reads', async () => {
+  it('cannot take the name of a metric or an axis that the experiment reads', async () => {
     await assert.rejects(renamed('measure sp|eed', 'loss'), /instead of the metric `loss`/);
     await assert.rejects(renamed('measure sp|eed', 'method'), /would mean the axis/);
   });
@@ -66,7 +65,7 @@ describe('a refused rename', () => {
       await assert.rejects(renamed(piece, 'rate'), /line 10 .* axis `method`/);
   });
 
-  itLong('reaches the editor as the error of the request', async () => {
+  it('reaches the editor as the error of the request', async () => {
     const server = startServer(['--stdio']);
     try {
       await server.request('initialize', { capabilities: {} });

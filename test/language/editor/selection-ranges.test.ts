@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import type { SelectionRange } from 'vscode-languageserver';
 import { selectionRanges } from '../../../language/editor/navigation/selection-ranges.ts';
-import { itLong } from '../../size.ts';
 import { atCursor } from './editor-harness.ts';
 
 async function steps(marked: string): Promise<string[]> {
@@ -51,7 +50,7 @@ describe('selection ranges', () => {
     ]);
   });
 
-  itLong('are nested at every position, also in text with errors', async () => {
+  it('are nested at every position, also in text with errors', async () => {
     const text = 'let a = (1 + \nexperiment e { vary x = [1, 2, }\n/* c */ topology';
     for (let offset = 0; offset <= text.length; offset++) {
       const found = await steps(`${text.slice(0, offset)}|${text.slice(offset)}`);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
-import { bySize, itLong, sample } from '../../size.ts';
+import { bySize, sample } from '../../size.ts';
 import { edit } from '../mutations.ts';
 import { errorsIn, offeredFor } from './offered-fixes.ts';
 
@@ -94,7 +94,7 @@ describe('quick fixes for random mistakes in examples', () => {
       return text.slice(0, index) + change(word, other) + text.slice(index + word.length);
     });
 
-  itLong('remove their error and cause no other', async () => {
+  it('remove their error and cause no other', async () => {
     const numRuns = Number(process.env.SYNCLINE_MISTAKES ?? bySize({ reduced: 10, complete: 30, exhaustive: 100 }));
     let nFixes = 0;
     const check = async (text: string, mistake: (text: string) => string): Promise<void> => {

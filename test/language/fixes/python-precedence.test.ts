@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { rowsOf } from '../../../runtime/base/expr/axis-values.ts';
 import { pick, seededStream } from '../../seeded.ts';
-import { cases, itLong } from '../../size.ts';
+import { cases } from '../../size.ts';
 import { experimentOf } from '../experiment-of.ts';
 import { afterFixAll } from './fix-all.ts';
 
@@ -64,7 +64,7 @@ function condition(depth: number): Expression<boolean> {
 }
 
 describe('an expression of Python', () => {
-  itLong('keeps its value after Fix All', async () => {
+  it('keeps its value after Fix All', async () => {
     const constants = Object.entries(VARIABLES).map(([name, value]) => `let ${name} = ${value}\n`);
     for (let i = 0; i < cases(40); i++) {
       const { text, value } = integer(3);

@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { piecesOf } from '../../../language/incremental/blocks.ts';
-import { cases, itLong } from '../../size.ts';
+import { cases } from '../../size.ts';
 import { type Edit, edit, place, word } from '../mutations.ts';
 import { createEditor, snapshot } from './snapshot.ts';
 
@@ -157,7 +157,7 @@ describe('a file that is parsed in parts', () => {
   // Otherwise, nothing was tested.
   afterEach(() => assert.ok(kept.nKept > 5 * kept.nSteps, `${kept.nKept} declarations kept in ${kept.nSteps} steps`));
 
-  itLong('has the same tree and diagnostics as if it were parsed completely', async () => {
+  it('has the same tree and diagnostics as if it were parsed completely', async () => {
     const edits = fc.array(changes, { minLength: 2, maxLength: 5 });
     const property = fc.asyncProperty(text, edits, places, async (main, all, at) => {
       count(
@@ -171,7 +171,7 @@ describe('a file that is parsed in parts', () => {
     await fc.assert(property, { seed: SEED, numRuns: RUNS, endOnFailure: true });
   });
 
-  itLong('is updated when an imported file changes', async () => {
+  it('is updated when an imported file changes', async () => {
     const one = fc.tuple(fc.constantFrom('main', 'other'), changes);
     const edits = fc.array(one, { minLength: 2, maxLength: 4 });
     const imports = fc.constantFrom(

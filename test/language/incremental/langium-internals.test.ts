@@ -18,7 +18,6 @@ import {
 import type * as ast from '../../../language/generated/ast.ts';
 import { createSynclineServices } from '../../../language/module.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../size.ts';
 
 const { shared, syncline } = createSynclineServices(EmptyFileSystem, builtinCatalog);
 const { version } = JSON.parse(readFileSync('node_modules/langium/package.json', 'utf8'));
@@ -100,7 +99,7 @@ describe('private members of Chevrotain that the late lookahead replaces', () =>
     return calls;
   }
 
-  itLong('prepare the parser, and read follow sets only after an error', () => {
+  it('prepare the parser, and read follow sets only after an error', () => {
     const parser = prepareLangiumParser(syncline);
     const { wrapper } = parser as unknown as { wrapper: Fields & { lookaheadStrategy: Fields } };
     const phases = recordCalls(wrapper, 'TRACE_INIT');

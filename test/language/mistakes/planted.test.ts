@@ -14,7 +14,7 @@ import { nodesIn } from '../../../language/syntax/walk-tree.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { examplesOf, isPageOfKind } from '../../../scripts/site/examples-of-page.ts';
 import { pagesIn, piecesOf, synclineOf } from '../../../scripts/site/markdown.ts';
-import { describeLong, IS_EXHAUSTIVE, sampleGenerated } from '../../size.ts';
+import { IS_EXHAUSTIVE, sampleGenerated } from '../../size.ts';
 import { parsed } from '../editor/editor-harness.ts';
 import { MISTAKES, type Mistake, type Planting } from './plant.ts';
 
@@ -114,7 +114,7 @@ function describeCase({ source, planting }: Case): string {
   return `${source.path}, ${(topLevelOf(node) as ast.Declaration).name}: ${node.$cstNode?.text.split('\n')[0]} -> ${text.split('\n')[0]}`;
 }
 
-describeLong('mistakes that are planted in the examples and the manual', () => {
+describe('mistakes that are planted in the examples and the manual', () => {
   let sources: readonly Source[] = [];
   before(() => {
     sources = readSources();

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { itLong, sample } from '../../size.ts';
+import { sample } from '../../size.ts';
 import { errorsIn, offeredFor } from '../editor/offered-fixes.ts';
 import { analyze, expectIssues } from '../marks.ts';
 
@@ -62,7 +62,7 @@ describe('the repair of a syntax error', () => {
     });
   }
 
-  itLong('never lets the broken or the repaired text run', async () => {
+  it('never lets the broken or the repaired text run', async () => {
     for (const [right, wrong] of MISTAKES) {
       const { planned, partial } = await analyze(VALID.replace(right, wrong));
       assert.deepEqual((planned ?? partial?.planned)?.plan.experiments ?? [], [], wrong);

@@ -1,4 +1,3 @@
-import { itLong } from '../../size.ts';
 import { expectIssues } from '../marks.ts';
 
 describe('names of axes and columns', () => {
@@ -46,7 +45,7 @@ describe('axes', () => {
       }
     `));
 
-  itLong('cause a warning if they have too many points together', () =>
+  it('cause a warning if they have too many points together', () =>
     expectIssues(`
       experiment e {
                  ^ warning experiment/too-many-runs \`e\` has 50,000 points, about 20 s on one core; vary fewer axes or fewer values
@@ -65,6 +64,5 @@ describe('axes', () => {
         vary size = 1 KiB .. 2_000 KiB by 1 KiB
         vary b    = 1 GB/s .. 1_000 GB/s by 1 GB/s
       }
-    `),
-  );
+    `));
 });

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { createAnalyzer } from '../../../language/analyze.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../size.ts';
 import { expectIssues } from '../marks.ts';
 import { reportsOfText } from './functions/reports-of-text.ts';
 
@@ -98,7 +97,7 @@ describe('a component that is built elsewhere', () => {
   for (const one of CASES) {
     const { call, argument, type = 'real', line, codes } = one;
     const written = call.replace('#', argument);
-    itLong(`is checked like \`${written}\``, async () => {
+    it(`is checked like \`${written}\``, async () => {
       imported = `fn make(p: ${type}) { return ${call.replace('#', 'p')} }`;
       const expected = await outcomeOf(`experiment e { ${line.replace('#', written)} }`);
       assert.deepEqual(expected.codes, codes);
@@ -164,7 +163,7 @@ describe('an invalid default', () => {
     ],
   ];
   for (const [declaration, line, argument] of USES) {
-    itLong(`is an error only where it is used: ${declaration}`, async () => {
+    it(`is an error only where it is used: ${declaration}`, async () => {
       imported = declaration;
       const experiments = [argument, '', argument].map(
         (value, i) => `experiment e${i} { ${line.replace('#', value)} }`,
@@ -186,7 +185,7 @@ describe('an invalid default', () => {
 });
 
 describe('a parameter with the name of a built-in variable', () => {
-  itLong('is read if the variable cannot replace it', async () => {
+  it('is read if the variable cannot replace it', async () => {
     const textWith = (first: string, second: string): string => `
       aggregator wrapped(${first}: aggregator = median, ${second}: list<real> = [2]) { result = ${second}[0] * ${first}(all) }
       experiment e { train quadratic([1]) with sgd(0.1) across workers(4, aggregator: wrapped) for 3 steps }`;

@@ -1,4 +1,3 @@
-import { itLong } from '../../size.ts';
 import { expectIssues } from '../marks.ts';
 
 const POD = 'topology pod = leafSpine(4, 4, 4, bandwidth: 1 GB/s)';
@@ -41,7 +40,7 @@ describe('routes, placements, link faults and neighbors', () => {
     `);
   });
 
-  itLong('are refused where they would have no effect, or are too large', async () => {
+  it('are refused where they would have no effect, or are too large', async () => {
     await expectIssues(`
       ${POD}
       topology faulty = linkFault(pod, 16, 20)
@@ -75,7 +74,7 @@ describe('routes, placements, link faults and neighbors', () => {
     `);
   });
 
-  itLong('warn if `nccl` cannot try its rings', async () => {
+  it('warn if `nccl` cannot try its rings', async () => {
     await expectIssues(`
       experiment a {
         allreduce 1 GiB on a100(nodes: 48, nodesPerUnit: 16) using nccl

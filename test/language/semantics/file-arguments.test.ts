@@ -4,7 +4,6 @@ import { createAnalyzer } from '../../../language/analyze.ts';
 import { decodeText } from '../../../runtime/base/text/decode-text.mjs';
 import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../size.ts';
 import { expectIssues } from '../marks.ts';
 
 const PAIR = '{ "ranks": 2, "links": [{ "from": 0, "to": 1, "bandwidth": "1 GB/s" }] }';
@@ -79,7 +78,7 @@ topology a = fromFile("daten\groß.json")`;
     assert.equal(record.metrics.time, 1e-3);
   });
 
-  itLong('identify a run by their text, not by their path', async () => {
+  it('identify a run by their text, not by their path', async () => {
     const idOf = async (files: Readonly<Record<string, string>>, path: string) => {
       const plan = await planOf(files, `topology net = fromFile("${path}")\n${SENTENCE}`);
       const [, record] = [...runExperiment(plan.experiments[0], builtinCatalog)];

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { createAnalyzer } from '../../../language/analyze.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../size.ts';
 
 const CLUSTERS = `
 topology pod = torus(4, 4, bandwidth: 16 GB/s)
@@ -29,7 +28,7 @@ async function codes(main: string, others: Readonly<Record<string, string>> = cl
 }
 
 describe('imports', () => {
-  itLong('import all declarations of a file, or the named ones', async () => {
+  it('import all declarations of a file, or the named ones', async () => {
     assert.deepEqual(await codes(`import "./clusters.syncline"\n${use}`), []);
     assert.deepEqual(await codes(`import { pod, plain, large } from "./clusters.syncline"\n${use}`), []);
     assert.deepEqual(await codes(`import { pod, plain } from "./clusters.syncline"\n${use}`), ['name/unknown large']);

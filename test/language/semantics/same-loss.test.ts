@@ -12,7 +12,6 @@ import { createReport } from '../../../runtime/report/create-report.ts';
 import { createRecovery } from '../../../runtime/training/clock/failures.ts';
 import { ticksOf } from '../../../runtime/training/clock/ticks.ts';
 import { usefulTime } from '../../../runtime/workloads/tokens/useful-share.ts';
-import { itLong } from '../../size.ts';
 import { expectIssues } from '../marks.ts';
 
 const SMALL = 'transformer(layers: 24, hidden: 2048, heads: 16, vocabulary: 50_432, context: 2048)';
@@ -80,7 +79,7 @@ describe('a plan at the same loss', () => {
     assert.ok(rows[0].tokenFactor < 1);
   });
 
-  itLong('warns of a wasteful batch only where all tokens count the same', async () => {
+  it('warns of a wasteful batch only where all tokens count the same', async () => {
     assert.match(
       await issuesOf(plan('batch: 8192', 'for 1e12 tokens')),
       /^pretrain\/batch: a batch of 67 million tokens/,
@@ -100,7 +99,7 @@ describe('a plan at the same loss', () => {
     assert.ok(muon.computeTime > adamw.computeTime && muon.gradientTime > adamw.gradientTime);
   });
 
-  itLong('adds the all-reduce among sites, on any network and with any algorithm', async () => {
+  it('adds the all-reduce among sites, on any network and with any algorithm', async () => {
     const site = await rowOf(plan('batch: 128'));
     const waits = async (args: string) => (await rowOf(plan(`batch: 512, ${args}`))).stepTime - site.stepTime;
     const ring = (2 * (3 / 4) * 4 * 8.03e9) / 1.25e9;

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { recover } from '../../../language/syntax/recover.ts';
 import { applyEdits, sourceTokens } from '../../../language/syntax/source-tokens.ts';
 import { blocksIn, FOLDERS, seeded } from '../../authoring/corpus.ts';
-import { itLong, sample } from '../../size.ts';
+import { sample } from '../../size.ts';
 import { services } from '../editor/editor-harness.ts';
 
 const recovered = (text: string): string => applyEdits(text, recover(sourceTokens(services.parser.Lexer, text)).edits);
@@ -16,7 +16,7 @@ describe('recovery from syntax errors', () => {
     for (const text of texts()) assert.equal(recovered(text) === text, parses(text), text);
   });
 
-  itLong('completes any beginning of a text to one that the parser accepts', () => {
+  it('completes any beginning of a text to one that the parser accepts', () => {
     const random = seeded(1);
     for (const text of texts().filter(parses)) {
       for (const { end } of random.sample(sourceTokens(services.parser.Lexer, text), 3)) {

@@ -1,6 +1,5 @@
 /** Algorithms that `run` others. Each run includes the proof of the whole schedule. */
 import assert from 'node:assert/strict';
-import { itLong } from '../../size.ts';
 import { timeOfLine } from '../operations/collective/timed-text.ts';
 import { declared } from './topology-aware.ts';
 
@@ -32,7 +31,7 @@ describe('a composed algorithm', () => {
     'swing',
     'twoLevels(2)',
   ]) {
-    itLong(`gives shard i of ${algorithm} to rank i`, async () => {
+    it(`gives shard i of ${algorithm} to rank i`, async () => {
       const mixed = declared('twoLevels').replace('twoLevels', 'mixed').replace('using inner', 'using ring');
       for (const name of ['twoLevels', 'mixed']) {
         const line = `allreduce 16 GB on ${TORUS} using ${name}(4, ${algorithm}, ${algorithm})`;

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { createExperimentRun } from '../../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { analyze } from '../../language/marks.ts';
-import { itLong } from '../../size.ts';
 import { timeOfLine } from '../operations/collective/timed-text.ts';
 import { declared, MULTI_TREE } from './topology-aware.ts';
 
@@ -105,7 +104,7 @@ describe('a body', () => {
       assertClose(await timeOfLine('allreduce 1 GB on detour using own', exchange(path)), time);
   });
 
-  itLong('gets a new schedule for each size, speed and class that it reads', async () => {
+  it('gets a new schedule for each size, speed and class that it reads', async () => {
     for (const [condition, line, time] of [
       ['messageSize > 0.5 GB', '1 MB on detour', 0.001],
       ['bandwidth(0, 1) < 4 GB/s', '1 GB on detour(8 GB/s)', 0.125],
@@ -137,7 +136,7 @@ describe('the written MultiTree', () => {
   it('has at most 70 lines', () => assert.ok(MULTI_TREE.split('\n').length <= 70));
 
   // `trees` in examples/topology-aware.syncline compares them on a torus, a mesh, a fat tree and a BiGraph.
-  itLong('is within 5 % of the built-in with one interface per rank', async () => {
+  it('is within 5 % of the built-in with one interface per rank', async () => {
     const line = 'allreduce 1 MiB on mesh(4, 4, interfaces: 1, bandwidth: 16 GB/s, latency: 150 ns) using';
     const ratio = (await timeOfLine(`${line} multiTree`, MULTI_TREE)) / (await timeOfLine(`${line} multitree`));
     assert.ok(Math.abs(ratio - 1) < 0.05, String(ratio));

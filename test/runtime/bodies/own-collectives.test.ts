@@ -9,7 +9,6 @@ import { pointSchedule } from '../../../runtime/operations/collective/point-sche
 import { createExperimentRun } from '../../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { analyze, fullText } from '../../language/marks.ts';
-import { itLong } from '../../size.ts';
 import { resultOf, specOf } from '../operations/collective/timed-text.ts';
 import { declarationsFor, exported, writtenSpec } from './written-collectives.ts';
 
@@ -71,7 +70,7 @@ describe('a written collective', () => {
     });
   }
 
-  itLong('with `imbalance` takes as long as the built-in algorithm', async () => {
+  it('with `imbalance` takes as long as the built-in algorithm', async () => {
     const line = (name: string): string => `alltoall 1 GB on ${switched(7)} using ${name}\nimbalance 2`;
     assertClose(await timeOf(line('byBits')), await timeOf(line('bruck')));
   });
@@ -112,7 +111,7 @@ describe('a written collective', () => {
     it(`is refused with ${expected.source}`, async () => assert.match(await issuesOf(text), expected));
   }
 
-  itLong('serves the sharded and expert traffic of a training step', async () => {
+  it('serves the sharded and expert traffic of a training step', async () => {
     const lines = `allreduce mixtral8x7b on ${switched(8)} using alg
       overlap fsdp
       vary alg = [ring, sparbit, byBits, perCollective(alltoall: bruck),
@@ -140,8 +139,8 @@ describe('an MSCCL export, read again, takes the same time', () => {
     reducescatter: ['aroundRing', 'ring', 'direct', 'bruck', 'hierarchical'],
     alltoall: ['byBits', 'twoLevel', 'direct', 'bruck', 'hierarchical'],
   })) {
-    for (const [nth, name] of algorithms.entries()) {
-      (nth === 0 ? it : itLong)(`${word} using ${name}`, async () => {
+    for (const name of algorithms) {
+      it(`${word} using ${name}`, async () => {
         for (const engine of ['flow', 'analytic']) {
           const spec = await writtenSpec(`${word} 6 MB on h100(2, gpus: 3) using ${name}\nfidelity ${engine}`);
           const algorithm = {

@@ -4,7 +4,6 @@ import { createAnalyzer } from '../../../language/analyze.ts';
 import type { SummaryRecord } from '../../../runtime/api/run.ts';
 import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../size.ts';
 
 const TEXT = `
   algorithm sums {
@@ -60,7 +59,7 @@ describe('algorithms and topologies written in the language', () => {
     assert(Math.abs(own / builtin - 1) < 1e-9);
   });
 
-  itLong('a declared grid gives the times of the built-in one, for every algorithm on grids', async () => {
+  it('a declared grid gives the times of the built-in one, for every algorithm on grids', async () => {
     const times = await timesOf('grids');
     assert.equal(times.length, 10);
     for (let i = 0; i < times.length; i += 2) assert(Math.abs(times[i] / times[i + 1] - 1) < 1e-9);

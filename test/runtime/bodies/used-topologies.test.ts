@@ -9,7 +9,7 @@ import { descriptorIn } from '../../../runtime/bodies/kind-of-value.ts';
 import { createRouter } from '../../../runtime/networks/routing/routing.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { smallNetworks } from '../../../runtime/sdk/testing/small-values.ts';
-import { itLong, sample } from '../../size.ts';
+import { sample } from '../../size.ts';
 import { topology } from '../plugins/topologies/topology.ts';
 
 const BODIES = `
@@ -97,7 +97,7 @@ describe('a topology that is part of another one', () => {
     }
   });
 
-  itLong('keeps its routes and interfaces beside other parts, for every kind of the catalog', () => {
+  it('keeps its routes and interfaces beside other parts, for every kind of the catalog', () => {
     for (const one of networks) {
       const { network, label } = one;
       const { nRanks } = network.shape;

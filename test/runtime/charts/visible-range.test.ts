@@ -8,7 +8,6 @@ import { isOutOfView } from '../../../runtime/charts/drawing/out-of-view.ts';
 import { zoomed } from '../../../runtime/charts/drawing/shown-chart.ts';
 import { smoothed } from '../../../runtime/charts/drawing/smooth.ts';
 import { valueCounts } from '../../../runtime/charts/drawing/value-counts.ts';
-import { itLong } from '../../size.ts';
 import { reportOf } from '../report/report-of.ts';
 
 const AXIS = { label: 'step', unit: '', scale: 'linear' } as const;
@@ -41,7 +40,7 @@ describe('the visible range of a chart', () => {
     );
   });
 
-  itLong('ends with the range of the metric, unless the band belongs to a difference', async () => {
+  it('ends with the range of the metric, unless the band belongs to a difference', async () => {
     const { charts } = await reportOf(
       'train softmaxRegression(digits, batch: 8) with sgd(10) for 14 steps',
       'repeat 2',

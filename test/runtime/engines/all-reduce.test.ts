@@ -8,7 +8,6 @@ import { measureAllReduce } from '../../../runtime/engines/all-reduce.ts';
 import { simulateAnalytic, simulateWritten } from '../../../runtime/engines/analytic.ts';
 import { writeSchedule } from '../../../runtime/engines/written-schedule.ts';
 import { buildNetwork } from '../../../runtime/networks/build/network-builder.ts';
-import { itLong } from '../../size.ts';
 import { anyCase, buildAlgorithm, buildTopology } from '../collectives/schedule/built.ts';
 import { type Row, scheduleOf } from '../collectives/schedule/schedule-of.ts';
 
@@ -79,7 +78,7 @@ describe('measureAllReduce', () => {
 describe('any all-reduce', () => {
   const size = fc.constantFrom(0, 1, 1000, 32 * 1024, 64 * MiB);
 
-  itLong('is not faster than the bound', () => {
+  it('is not faster than the bound', () => {
     fc.assert(
       fc.property(anyCase, size, ({ network, schedule }, bytes) => {
         const { time } = simulateAnalytic(network, schedule, bytes);
@@ -90,7 +89,7 @@ describe('any all-reduce', () => {
     );
   });
 
-  itLong('sends one message at a time on each link, and each message on all links of its path', () => {
+  it('sends one message at a time on each link, and each message on all links of its path', () => {
     fc.assert(
       fc.property(anyCase, size, ({ network, schedule }, bytes) => {
         const { nTransfers, src, dst } = writeOut(schedule);

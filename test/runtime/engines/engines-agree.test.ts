@@ -8,7 +8,7 @@ import fc from 'fast-check';
 import type { Network } from '../../../runtime/api/network.ts';
 import { timeLowerBound } from '../../../runtime/collectives/bounds/lower-bound.ts';
 import { writeSchedule } from '../../../runtime/engines/written-schedule.ts';
-import { cases, itLong } from '../../size.ts';
+import { cases } from '../../size.ts';
 import { anyCase, buildAlgorithm, buildTopology } from '../collectives/schedule/built.ts';
 import { differenceApart, ENGINES, MOST_BYTES_IN_PACKETS, timeWithoutMeeting } from './all-engines.ts';
 
@@ -28,7 +28,7 @@ describe('any engine', () => {
     });
   }
 
-  itLong('gives the same time if no two messages share a link', () => {
+  it('gives the same time if no two messages share a link', () => {
     let nEqual = 0;
     fc.assert(
       fc.property(anyCase, size, ({ network, schedule }, bytes) => {
@@ -53,7 +53,7 @@ describe('any engine', () => {
    * If messages wait for each other, an early one can delay a more important one. So a faster link can make a run slower, by at most a
    * factor of 2 (Graham, Bounds on Multiprocessing Timing Anomalies, 1969).
    */
-  itLong('is hardly slower with one faster link if messages share links', () => {
+  it('is hardly slower with one faster link if messages share links', () => {
     fc.assert(
       fc.property(
         anyCase,
@@ -74,7 +74,7 @@ describe('any engine', () => {
     );
   });
 
-  itLong('is not slower with one faster link in a ring, except for rounding with flits', () => {
+  it('is not slower with one faster link in a ring, except for rounding with flits', () => {
     for (const bandwidth of [1e9, 16e9, 450e9]) {
       for (const factor of [1.001, 1.1, 1.5, 2, 10]) {
         const network = buildTopology('ring', { nodes: 6, bandwidth, latency: 150e-9 });

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { EventQueue } from '../../../runtime/engines/event-queue.ts';
-import { itLong } from '../../size.ts';
 
 describe('event queue', () => {
   it('returns the earliest event first, and equal times by the number of the transfer', () => {
@@ -31,7 +30,7 @@ describe('event queue', () => {
     ]);
   });
 
-  itLong('returns the sorted order for any sequence of pushes and pops', () => {
+  it('returns the sorted order for any sequence of pushes and pops', () => {
     // Few different times give many equal ones; the long runs make the queue grow.
     const action = fc.oneof(
       { weight: 3, arbitrary: fc.tuple(fc.nat(20), fc.nat(1000)) },

@@ -4,7 +4,6 @@ import type { Network } from '../../../runtime/api/network.ts';
 import { writeOut } from '../../../runtime/collectives/schedule/write-out.ts';
 import { simulateAnalytic } from '../../../runtime/engines/analytic.ts';
 import { buildNetwork } from '../../../runtime/networks/build/network-builder.ts';
-import { itLong } from '../../size.ts';
 import { anyCase, buildAlgorithm, buildTopology } from '../collectives/schedule/built.ts';
 import { type Row, scheduleOf } from '../collectives/schedule/schedule-of.ts';
 
@@ -89,7 +88,7 @@ describe('interfaces', () => {
     );
   });
 
-  itLong('send and receive at most one message per interface at a time', () => {
+  it('send and receive at most one message per interface at a time', () => {
     fc.assert(
       fc.property(anyCase, fc.constantFrom(1, 2), ({ network, schedule }, interfaces) => {
         const { src, dst } = writeOut(schedule);

@@ -13,7 +13,6 @@ import { writeSchedule } from '../../../runtime/engines/written-schedule.ts';
 import { buildNetwork } from '../../../runtime/networks/build/network-builder.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { hasDefaults } from '../../../runtime/sdk/testing/with-defaults.ts';
-import { itLong } from '../../size.ts';
 import { buildAlgorithm, buildTopology } from '../collectives/schedule/built.ts';
 import { withDefaults } from '../plugins/with-defaults.ts';
 
@@ -148,7 +147,7 @@ describe('a schedule that looks the same from every rank', () => {
     );
   });
 
-  itLong('of 65,536 ranks is simulated without its complete table of transfers', () => {
+  it('of 65,536 ranks is simulated without its complete table of transfers', () => {
     const network = buildTopology('torus', { dims: [64, 32, 32], bandwidth: 16e9, latency: 150e-9 });
     const schedule = buildAlgorithm('bucket', network);
     const time = byOrbits(network, schedule, 2 ** 26);

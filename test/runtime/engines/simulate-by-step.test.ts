@@ -5,7 +5,6 @@ import type { Network } from '../../../runtime/api/network.ts';
 import type { Schedule } from '../../../runtime/api/schedule.ts';
 import { simulateAnalytic } from '../../../runtime/engines/analytic.ts';
 import { simulateByStep } from '../../../runtime/engines/simulate-by-step.ts';
-import { itLong } from '../../size.ts';
 import { anyCase, buildAlgorithm, buildTopology } from '../collectives/schedule/built.ts';
 
 const link = { bandwidth: 16e9, latency: 150e-9 };
@@ -21,7 +20,7 @@ function isFound(network: Network, schedule: Schedule, size: number): boolean {
 }
 
 describe('the analytic engine step by step', () => {
-  itLong('gives the result of the whole simulation, to the last digit, or no result', () => {
+  it('gives the result of the whole simulation, to the last digit, or no result', () => {
     const seen = { found: 0, nothing: 0 };
     fc.assert(
       fc.property(anyCase, fc.constantFrom(0, 1e3, 1e7), fc.boolean(), ({ network, schedule }, size, lockstep) => {

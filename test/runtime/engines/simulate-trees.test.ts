@@ -6,11 +6,10 @@ import { chunkTrees } from '../../../runtime/collectives/proof/chunk-trees.ts';
 import { simulateAnalytic } from '../../../runtime/engines/analytic.ts';
 import { reduceChains } from '../../../runtime/engines/equal-chains.ts';
 import { simulateTrees } from '../../../runtime/engines/simulate-trees.ts';
-import { itLong } from '../../size.ts';
 import { anyCase, buildAlgorithm, buildTopology } from '../collectives/schedule/built.ts';
 
 describe('the analytic engine on trees', () => {
-  itLong('gives the result of the whole simulation, to the last digit, for each size', () => {
+  it('gives the result of the whole simulation, to the last digit, for each size', () => {
     let nFound = 0;
     fc.assert(
       fc.property(anyCase, fc.constantFrom(0, 150e-9), ({ network, schedule }, latency) => {
@@ -28,7 +27,7 @@ describe('the analytic engine on trees', () => {
     assert.ok(nFound > 30, `${nFound}`);
   });
 
-  itLong('gives the same result from one transfer of each class of a ring, also with slow links', () => {
+  it('gives the same result from one transfer of each class of a ring, also with slow links', () => {
     let nReduced = 0;
     const rings = fc.record({
       machine: fc.constantFrom('h100', 'mi300x'),

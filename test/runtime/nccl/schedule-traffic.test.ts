@@ -2,11 +2,10 @@ import assert from 'node:assert/strict';
 import { runToEnd } from '../../../runtime/base/numbers/run-to-end.ts';
 import { treesOfLarge } from '../../../runtime/collectives/proof/chunk-trees.ts';
 import { scheduleTraffic } from '../../../runtime/nccl/model/schedule-traffic.ts';
-import { itLong } from '../../size.ts';
 import { buildAlgorithm, buildTopology } from '../collectives/schedule/built.ts';
 
 describe('the traffic of a large schedule', () => {
-  itLong('has the same loads and chain of latencies from its trees as from its messages', () => {
+  it('has the same loads and chain of latencies from its trees as from its messages', () => {
     const network = buildTopology('h100', { nodes: 32 });
     const listed = buildAlgorithm('ring', network, { channels: 8 });
     const proved = { ...listed };

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { AxisGroup } from '../../../runtime/api/plan.ts';
 import { coarseToFine } from '../../../runtime/operations/coarse-to-fine.ts';
-import { itLong } from '../../size.ts';
 import { allReduce, listAxis, literal, numbersAxis, trained } from './sample-experiment.ts';
 
 const numbers = (name: string, n: number): AxisGroup =>
@@ -29,7 +28,7 @@ describe('the order of the runs of a sweep that is watched', () => {
     assert.deepEqual([...coarseToFine(sweep(axes, 2))], [0, 1, 4, 5, 2, 3]);
   });
 
-  itLong('has each run once', () => {
+  it('has each run once', () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 60 }), { maxLength: 3 });
     fc.assert(
       fc.property(sizes, fc.integer({ min: 1, max: 3 }), (lengths, repeat) => {

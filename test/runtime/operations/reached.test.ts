@@ -6,7 +6,6 @@ import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { anyExperimentOf } from '../../language/experiment-of.ts';
-import { itLong } from '../../size.ts';
 import { runText } from './run-text.ts';
 
 const DIGITS = 'softmaxRegression(digits, batch: 16)';
@@ -85,7 +84,7 @@ describe('time to a condition', () => {
     assert.deepEqual([run.diverged, run.wallClock, run.elapsedTime], [1, null, run.steps]);
   });
 
-  itLong('counts a loss of local steps after the average', async () => {
+  it('counts a loss of local steps after the average', async () => {
     const network = 'on switched(8, bandwidth: 1 Gbps, latency: 0 s) using ring';
     const found = await runText(
       `train ${DIGITS} with localSgd(lr: 2, period: period) across workers(8, computeTime: 25 ms, gradient: 100 MB)
@@ -104,7 +103,7 @@ describe('time to a condition', () => {
     }
   });
 
-  itLong('counts a loss of neighbours when one of them has reached it', async () => {
+  it('counts a loss of neighbours when one of them has reached it', async () => {
     const sentence = (goal: string) =>
       `train softmaxRegression(digits, batch: 16, split: sorted) with gossipSgd(lr: 2) across workers(8, computeTime: 25 ms)
         on ring(8, bandwidth: 1 GB/s) ${goal}`;
@@ -113,7 +112,7 @@ describe('time to a condition', () => {
     assert(own.steps! > mean['stepsTo(loss <= 1)']!, `${own.steps} steps`);
   });
 
-  itLong('is there in the examples of the documentation, whose claims hold', async () => {
+  it('is there in the examples of the documentation, whose claims hold', async () => {
     const analyze = createAnalyzer(builtinCatalog);
     for (const page of ['README.md', 'docs/guides/time-to-loss.md']) {
       const blocks = [...readFileSync(page, 'utf8').matchAll(/```syncline\n([\s\S]*?)```/g)].map(([, code]) => code);

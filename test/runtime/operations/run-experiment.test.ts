@@ -5,7 +5,6 @@ import type { FailureRecord, RunRecord, SummaryRecord } from '../../../runtime/a
 import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { createPointRunner } from '../../../runtime/operations/run-point.ts';
 import { builtinCatalog, createCatalog } from '../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../size.ts';
 import {
   allReduce,
   binary,
@@ -145,7 +144,7 @@ describe('running an experiment', () => {
     assert.equal(once(), once());
   });
 
-  itLong('proves and simulates 65,536 ranks from a single one if all are equivalent', () => {
+  it('proves and simulates 65,536 ranks from a single one if all are equivalent', () => {
     const link = { bandwidth: literal(16e9), latency: literal(150e-9), interfaces: literal(0) };
     const topology = kind('topology', 'torus', 'torus', { dims: list(64, 32, 32), ...link });
     const axes = [listAxis('how', ['analytic', 'flow'].map(engine))];
@@ -163,7 +162,7 @@ describe('running an experiment', () => {
     ]);
   });
 
-  itLong('rejects schedules in which the messages of a rank cross too many links', () => {
+  it('rejects schedules in which the messages of a rank cross too many links', () => {
     const far = run(sentence({ topology: ringTopology(2 ** 15), algorithm: algorithm('direct') }));
     assert.deepEqual(failuresOf(far), [
       [

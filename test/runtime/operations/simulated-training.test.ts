@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { createStream, workerPurpose } from '../../../runtime/base/random/random-stream.ts';
 import { failureTimes } from '../../../runtime/plugins/workers/workers/failure-times.ts';
-import { itLong } from '../../size.ts';
 import { runText } from './run-text.ts';
 import {
   type Cluster,
@@ -42,7 +41,7 @@ async function agrees(sentence: string, expected: number): Promise<void> {
 }
 
 describe('the time of training equals a simulation of events for random', () => {
-  itLong('synchronous steps, local steps, backup workers, compressors and aggregators', async () => {
+  it('synchronous steps, local steps, backup workers, compressors and aggregators', async () => {
     for (let setting = 0; setting < 60; setting++) {
       const { cluster, text, links, n } = anyCluster();
       const [steps, period, size] = [between(1, 12), among([1, 1, 3, 5]), 1000 * between(1, 5000)];
@@ -65,7 +64,7 @@ describe('the time of training equals a simulation of events for random', () => 
     }
   });
 
-  itLong('a compressor that changes during the run', async () => {
+  it('a compressor that changes during the run', async () => {
     for (let setting = 0; setting < 20; setting++) {
       const { cluster, text, links, n } = anyCluster();
       const [before, after, size] = [between(1, 8), between(1, 8), 1000 * between(1, 5000)];
@@ -82,7 +81,7 @@ describe('the time of training equals a simulation of events for random', () => 
     }
   });
 
-  itLong('asynchronous workers', async () => {
+  it('asynchronous workers', async () => {
     for (let setting = 0; setting < 40; setting++) {
       const { cluster, text, links } = anyCluster();
       const [steps, size, update] = [between(1, 60), 1000 * between(1, 5000), between(0, 3)];
@@ -108,7 +107,7 @@ describe('the time of training equals a simulation of events for random', () => 
     }
   });
 
-  itLong('failures and checkpoints, also between averages and with gossip', async () => {
+  it('failures and checkpoints, also between averages and with gossip', async () => {
     for (let setting = 0; setting < 60; setting++) {
       const [n, seconds, steps] = [between(3, 8), between(1, 20), between(5, 300)];
       const [every, storing, restart, mttf] = [between(1, 200), between(0, 30), between(0, 40), between(100, 5000)];
@@ -145,23 +144,18 @@ describe('training never takes longer', () => {
     }
   }
 
-  itLong('with more bandwidth', () =>
-    falls('[0.1 GB/s, 0.2 GB/s, 1 GB/s, 7 GB/s]', 'computeTime: 30 ms, jitter: 0.3', 'x'),
-  );
-  itLong('with a larger reached share of it', () =>
-    falls('[10%, 45%, 100%]', 'computeTime: 30 ms, reachedBandwidth: x'),
-  );
-  itLong('with less jitter', () => falls('[2, 0.7, 0.1, 0]', 'computeTime: 30 ms, jitter: x'));
-  itLong('with fewer failures', () =>
+  it('with more bandwidth', () =>
+    falls('[0.1 GB/s, 0.2 GB/s, 1 GB/s, 7 GB/s]', 'computeTime: 30 ms, jitter: 0.3', 'x'));
+  it('with a larger reached share of it', () => falls('[10%, 45%, 100%]', 'computeTime: 30 ms, reachedBandwidth: x'));
+  it('with less jitter', () => falls('[2, 0.7, 0.1, 0]', 'computeTime: 30 ms, jitter: x'));
+  it('with fewer failures', () =>
     falls(
       '[50 s, 60 s, 90 s, 200 s, 1_000 s, 0 s]',
       'computeTime: 1 s, timeToFailure: x, restart: 3 s, checkpointEvery: 5 s, checkpointTime: 2 s',
-    ),
-  );
-  itLong('with fewer failures of workers without checkpoints', () =>
-    falls('[5 s, 6 s, 30 s, 1_000 s, 0 s]', 'computeTime: 1 s, timeToFailure: x, restart: 3 s'),
-  );
-  itLong('with more servers for asynchronous workers', async () => {
+    ));
+  it('with fewer failures of workers without checkpoints', () =>
+    falls('[5 s, 6 s, 30 s, 1_000 s, 0 s]', 'computeTime: 1 s, timeToFailure: x, restart: 3 s'));
+  it('with more servers for asynchronous workers', async () => {
     for (const network of ['switched(16, ', 'ring(16, ', 'torus(4, 4, ', 'dgx(16, planes: 2, ']) {
       const runs = await runText(
         `train ${PROBLEM} with sgd(1e-3) across workers(16, computeTime: 50 ms, gradient: 100 MB, barrier: asynchronous) on ${network}bandwidth: 1 GB/s) using parameterServer(servers: k) for 400 steps`,

@@ -5,14 +5,13 @@
 import assert from 'node:assert/strict';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { startTraining } from '../../../runtime/training/loop/start-training.ts';
-import { itLong } from '../../size.ts';
 import { bound } from '../plugins/with-defaults.ts';
 import { runText } from './run-text.ts';
 
 const figures = async (...lines: readonly string[]) => (await runText(...lines))[0];
 
 describe('backup workers', () => {
-  itLong('take H_n - H_b mean times per step', async () => {
+  it('take H_n - H_b mean times per step', async () => {
     for (const [backup, expected] of [
       [0, 4.7439],
       [1, 3.7439],
@@ -64,7 +63,7 @@ describe('asynchronous workers', () => {
     assert(Math.abs(staleness95! - 46) <= 2, String(staleness95));
   });
 
-  itLong('act like momentum: 1 - 1/n with a step of lr / n', async () => {
+  it('act like momentum: 1 - 1/n with a step of lr / n', async () => {
     const [n, lr, nRuns] = [8, 0.2, 600];
     const parts = {
       problem: bound(builtinCatalog.find('problem', 'quadratic')!, { curvatures: [1] }),
@@ -93,7 +92,7 @@ describe('asynchronous workers', () => {
     }
   });
 
-  itLong('wait at their server as in a closed queueing network', async () => {
+  it('wait at their server as in a closed queueing network', async () => {
     for (const [count, rate] of [
       [4, 378.1],
       [16, 1415.9],
@@ -120,7 +119,7 @@ describe('asynchronous workers', () => {
     assert(free.idleShare! < 0.01 && tight.idleShare! > 0.6);
   });
 
-  itLong('share the link of their server, which then limits them', async () => {
+  it('share the link of their server, which then limits them', async () => {
     const run = (bandwidth: string, server = 'parameterServer') =>
       figures(
         `train quadratic([1]) with sgd(0.01) across workers(9, computeTime: 10 ms, gradient: 1 MB, barrier: asynchronous) on switched(9, bandwidth: ${bandwidth}) using ${server} for 4_000 steps`,

@@ -1,7 +1,6 @@
 /** The published methods on inputs for which a default or a convention is wrong. */
 import assert from 'node:assert/strict';
 import type { Note } from '../../../runtime/api/note.ts';
-import { itLong } from '../../size.ts';
 import { withTables } from './with-tables.ts';
 
 const table = (header: string, nRows: number, row: (i: number) => readonly (number | string)[]): string =>
@@ -30,7 +29,7 @@ async function noteOf(code: string, line: string, declarations = ''): Promise<No
 }
 
 describe('metrics of a trace', () => {
-  itLong('have no value for a diverged run', async () => {
+  it('have no value for a diverged run', async () => {
     const [stable, diverged] = await runsOf(`experiment e {
       train principalComponent(iris) with sgd(lr) for 100 steps
       vary lr = [0.001, 10]
@@ -70,18 +69,18 @@ describe('the posterior of a regression', () => {
       }`,
     );
 
-  itLong('suggests the scale of a written squared error', async () => {
+  it('suggests the scale of a written squared error', async () => {
     // The negative log-likelihood is the sum of r^2 / (2 * 100) over the four samples.
     assert.match((await noiseNoteOf('mean(r ^ 2) / 2'))?.text ?? '', /variance of 1, .* `scale: 0.04`/);
     assert.match((await noiseNoteOf('mean(r ^ 2)'))?.text ?? '', /variance of 0.5, .* `scale: 0.02`/);
   });
 
-  itLong('accepts a stated or learned noise level', async () => {
+  it('accepts a stated or learned noise level', async () => {
     assert.equal(await noiseNoteOf('mean(r ^ 2) / (2 * 9)'), undefined);
     assert.equal(await noiseNoteOf('mean(r ^ 2) / (2 * exp(2 * w[1])) + w[1]'), undefined);
   });
 
-  itLong('warns of a written sum, but not of a mean with a prior per sample', async () => {
+  it('warns of a written sum, but not of a mean with a prior per sample', async () => {
     const noteOn = (loss: string) => noiseNoteOf(loss, 'posterior/summed-loss');
     assert.match(
       (await noteOn('sum(r ^ 2) / 200 + sum(w ^ 2)'))?.text ?? '',
@@ -90,7 +89,7 @@ describe('the posterior of a regression', () => {
     assert.equal(await noteOn('mean(r ^ 2) / 200 + sum(w ^ 2) / length(r)'), undefined);
   });
 
-  itLong('is the same for a summed and a mean loss', async () => {
+  it('is the same for a summed and a mean loss', async () => {
     const [mean, sum] = await runsOf(`experiment e {
       train posterior(twoLayerNetwork(${DATA}, hidden: 2, intercept: true, reduction: form)) with svgd(0.001, 4) for 5 steps
       vary form = [mean, sum]
@@ -101,7 +100,7 @@ describe('the posterior of a regression', () => {
     assert.equal(ofSum.split(';')[0], ofMean.split(';')[0]);
   });
 
-  itLong('does not measure the residuals between two modes', async () => {
+  it('does not measure the residuals between two modes', async () => {
     // The slope 0.5 is the product of two weights, whose signs can both be reversed. The best residuals are 1 and -1.
     const { runsOf } = withTables({
       't.csv': table('a,y', 40, (i) => [i % 2 ? 1 : -1, (i % 2 ? 3 : -3) + (i % 4 < 2 ? 1 : -1)]),
@@ -120,7 +119,7 @@ describe('`edgeRates` on an imported graph', () => {
     `consensus with randomizedGossip(edgeRates: ${rates}) on ${graph} for 3 steps`;
   const FILE = 'fromFile("./graph.csv", bandwidth: 1 GB/s)';
 
-  itLong('names the edge of each rate', async () => {
+  it('names the edge of each rate', async () => {
     assert.match((await noteOf('gossip/edge-order', lineOf('[1, 9]', FILE)))?.text ?? '', /1 for a – b, 9 for b – c$/);
     assert.equal(await noteOf('gossip/edge-order', lineOf('[1, 1]', FILE)), undefined);
     assert.equal(await noteOf('gossip/edge-order', lineOf('[1, 9]', 'line(3, 1 GB/s)')), undefined);
@@ -147,12 +146,12 @@ describe('an attack', () => {
   const lineOf = (data: string, count: number, corrupted: string): string =>
     `softmaxRegression(${data}) with bgmd(0.1, memory: own) across workers(${count}, corrupted: ${corrupted}, attack: labelFlip) for 1 steps`;
 
-  itLong('states a rounded number of attackers', async () => {
+  it('states a rounded number of attackers', async () => {
     assert.match((await noteOf('attack/rounded', lineOf('iris', 8, '20%')))?.text ?? '', /12.5 %: 1 of 8 workers$/);
     assert.equal(await noteOf('attack/rounded', lineOf('iris', 3, '34%')), undefined);
   });
 
-  itLong('warns if it keeps most labels', async () => {
+  it('warns if it keeps most labels', async () => {
     const note = await noteOf('attack/kept-labels', lineOf('fromCsv("./middle.csv")', 5, '20%'));
     assert.equal(note?.data?.kept, 0.8);
     assert.equal(await noteOf('attack/kept-labels', lineOf('iris', 5, '20%')), undefined);
@@ -169,7 +168,7 @@ describe('a rival that predicts only the largest class', () => {
       }`),
     );
 
-  itLong('is named if its accuracy looks good', async () => {
+  it('is named if its accuracy looks good', async () => {
     assert.match(await answerOn('rare'), /The model with `useless` is no better than a constant.* gives 0.9\./);
     assert.doesNotMatch(await answerOn('even'), /better than a constant/);
   });
@@ -201,7 +200,7 @@ describe('a game with noise', () => {
       }`,
     );
 
-  itLong('states the error of its gradient norm near the equilibrium', async () => {
+  it('states the error of its gradient norm near the equilibrium', async () => {
     // Eight coordinates with unit noise, averaged over 32 draws on each of four workers.
     const expected = Math.sqrt(8 / 128);
     const error = Number((await noteFrom(0))?.data?.error);
@@ -212,7 +211,7 @@ describe('a game with noise', () => {
 });
 
 describe('a principal component across workers', () => {
-  itLong('notes unequal numbers of samples', async () => {
+  it('notes unequal numbers of samples', async () => {
     const notesWith = async (split: string): Promise<string> => {
       const problem = `principalComponent(fromCsv("./sites.csv", labels: none, judged: 0, client: "site"), split: ${split})`;
       const [run] = await runsOf(`experiment e { train ${problem} with sgd(0.01) across workers(2) for 1 steps }`);

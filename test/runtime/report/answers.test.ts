@@ -16,7 +16,6 @@ import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { writeReport } from '../../../runtime/report/assistant/write-report.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { anyExperimentOf } from '../../language/experiment-of.ts';
-import { itLong } from '../../size.ts';
 
 async function runOf(...lines: readonly string[]) {
   const experiment = await anyExperimentOf(`experiment e {\n${lines.join('\n')}\n}`);
@@ -113,7 +112,7 @@ describe('the answer of a training', () => {
     });
   }
 
-  itLong('names the first, and ends the axis soon after the last arrival', async () => {
+  it('names the first, and ends the axis soon after the last arrival', async () => {
     const report = await reportOf(descent('until loss <= 1e-6 within 5000 steps'), 'vary rate = [1e-4, 0.2, 0.9]');
     const [, slow, fast] = report.rows.map(({ wallClock }) => wallClock as number);
     assert.match(
@@ -325,7 +324,7 @@ describe('the answer of a collective', () => {
     assert.ok(namesOf(tableColumns(report).folded).includes('stepsPerPhase'));
   });
 
-  itLong('has a heatmap for too many lines', async () => {
+  it('has a heatmap for too many lines', async () => {
     const { charts } = await reportOf(
       'allreduce size on ring(2, bandwidth: speed) using ring',
       'vary speed = 1 GB/s .. 17 GB/s by 1 GB/s',

@@ -7,7 +7,6 @@ import { claimLabel } from '../../../client/runs/claim-label.ts';
 import type { ClaimResult } from '../../../runtime/api/report.ts';
 import { readReport } from '../../../runtime/base/records/report-schema.ts';
 import { inFolder } from '../../cli/call-cli.ts';
-import { itLong } from '../../size.ts';
 import { reportOf } from './report-of.ts';
 
 async function claimsOf(lines: readonly string[], ...claims: readonly string[]): Promise<readonly ClaimResult[]> {
@@ -23,7 +22,7 @@ const assertClose = (actual: unknown, expected: number): void =>
   assert.ok(Math.abs(Number(actual) / expected - 1) < 1e-9, `expected ${expected}, found ${actual}`);
 
 describe('`where:` in a fold', () => {
-  itLong('limits a slope', async () => {
+  it('limits a slope', async () => {
     const lines = [
       'allreduce size on ring(8, bandwidth: 1 GB/s, latency: 10 us) using ring',
       'vary size = 1 kB .. 1 GB by *10',
@@ -89,7 +88,7 @@ describe('a run that missed its target', () => {
 describe('a verdict', () => {
   const caveatsIn = (claims: readonly ClaimResult[]) => claims.map(({ caveats }) => caveats?.join());
 
-  itLong('says that a fold saw only the steps of the trace, in stored reports and in the editor', async () => {
+  it('says that a fold saw only the steps of the trace, in stored reports and in the editor', async () => {
     // Five steps multiply the loss by 4 each.
     const linesWith = (every: number): string[] => [
       'optimizer hot { x = x - (if step < 5 then 3 else 0.9) * gradient }',
@@ -157,7 +156,7 @@ describe('a verdict', () => {
     assert.deepEqual(caveatsIn(diverged), ['until it diverged']);
   });
 
-  itLong('keeps its comment after `--set`, which reports a range with one value and skips an empty fold', () => {
+  it('keeps its comment after `--set`, which reports a range with one value and skips an empty fold', () => {
     const text = `experiment e {
       train quadratic([1]) with sgd(lr) for 10 steps
       vary lr = [0.1, 0.5]

@@ -5,7 +5,6 @@ import type { ExperimentReport, SeriesChartModel } from '../../../runtime/api/re
 import { answerOf } from '../../../runtime/charts/drawing/answer.ts';
 import { drawChosen } from '../../../runtime/report/charts/chosen-chart.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
-import { itLong } from '../../size.ts';
 import { reportOf, runOf } from './report-of.ts';
 
 const RUN = 'allreduce k * 1 MiB on switched(n, bandwidth: 1 GB/s, latency: 1.37 us) using alg';
@@ -56,7 +55,7 @@ describe('default charts of coupled axes', () => {
     assert.equal(written.answer!.text, (await reportOf(...lines)).answer!.text);
   });
 
-  itLong('draw each point of a random sweep, and connect only comparable ones', async () => {
+  it('draw each point of a random sweep, and connect only comparable ones', async () => {
     const row = fc.tuple(fc.constantFrom(3, 4, 6, 8), fc.constantFrom(1, 7, 11), fc.constantFrom('ring', 'direct'));
     const sweeps = fc.uniqueArray(
       row.map((values) => `(${values})`),

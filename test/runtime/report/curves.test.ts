@@ -12,7 +12,7 @@ import { reportLatex } from '../../../runtime/charts/files/summary-latex.ts';
 import { isSummary, summaryTable } from '../../../runtime/charts/tables/summary-table.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { pick, seededStream } from '../../seeded.ts';
-import { cases, itLong } from '../../size.ts';
+import { cases } from '../../size.ts';
 import { reportOf, runOf } from './report-of.ts';
 
 const summaries = (records: readonly RunRecord[]): SummaryRecord[] =>
@@ -202,7 +202,7 @@ describe('a sentence', () => {
   const ENDS = /loss: (\S+) for `(.+?)` and (\S+) for `(.+?)`/;
   const FACTORS: Readonly<Record<string, number>> = { ms: 1e-3, kB: 1000, KiB: 1024 };
 
-  itLong('has only numbers that equal or bound the values in a trace of every step', async () => {
+  it('has only numbers that equal or bound the values in a trace of every step', async () => {
     const random = seededStream('sentences');
     const seen = new Set<string>();
     // A reduced run continues until it has seen every form of sentence.

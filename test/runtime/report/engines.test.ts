@@ -3,7 +3,6 @@ import type { SeriesChartModel } from '../../../runtime/api/report.ts';
 import { answerOf } from '../../../runtime/charts/drawing/answer.ts';
 import { facetsOf } from '../../../runtime/charts/drawing/facets.ts';
 import { chartSvg } from '../../../runtime/charts/index.ts';
-import { itLong } from '../../size.ts';
 import { reportOf } from './report-of.ts';
 
 describe('a change of the engine', () => {
@@ -63,7 +62,7 @@ describe('a sweep over engines', () => {
     assert.match(await answerTo(line, 'vary alg = [chain, ring]'), /^`ring` is fastest with every engine/);
   });
 
-  itLong('only compares the times of a single algorithm', async () => {
+  it('only compares the times of a single algorithm', async () => {
     const training = `train quadratic([1]) with sgd(0.5) across workers(8, gradient: 1 MB) on ${NETWORK} using chain`;
     for (const line of [
       `allreduce 1 MB on ${NETWORK} using chain`,

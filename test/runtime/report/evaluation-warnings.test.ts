@@ -5,7 +5,6 @@ import { headlineOf } from '../../../runtime/report/notes/headline.ts';
 import { inFolder } from '../../cli/call-cli.ts';
 import { analyze } from '../../language/marks.ts';
 import { reportsOfText } from '../../language/semantics/functions/reports-of-text.ts';
-import { itLong } from '../../size.ts';
 
 const FUNCTIONS = `
 fn checked(k: real) {
@@ -36,7 +35,7 @@ describe('a function that fails in a column', () => {
     ['degree', 'found 3'],
     ['endless', 'too deep'],
   ]) {
-    itLong(`is named with its reason: ${fn}`, async () => {
+    it(`is named with its reason: ${fn}`, async () => {
       for (const call of [`if steps > 0 then ${fn}(steps) else 0`, ...(fn === 'degree' ? [] : [`${fn}(steps)`])]) {
         const [report] = await reportsOfText(textWith(`let a = ${call}\nlet b = 2 * a`));
         assert.deepEqual(
@@ -53,14 +52,14 @@ describe('a function that fails in a column', () => {
     });
   }
 
-  itLong('is named in a chart, and fails a claim that reads it', async () => {
+  it('is named in a chart, and fails a claim that reads it', async () => {
     const text = textWith('chart line(x: n, y: checked(steps))\nexpect checked(steps) > 0');
     const [{ warnings, expectations }] = await reportsOfText(text, { mayFail: true });
     assert.match(warnings?.[0].message ?? '', /^a chart .*too large/);
     assert.equal(expectations[0].passed, false);
   });
 
-  itLong('is not confused with a value that is absent', async () => {
+  it('is not confused with a value that is absent', async () => {
     const [{ warnings, rows }] = await reportsOfText(`${FUNCTIONS}
       experiment e {
         train quadratic([1]) with sgd(lr) until loss < 1e-9 within 500 steps
@@ -100,7 +99,7 @@ describe('a function that fails in a column', () => {
     assert.match(failures[0].message, /found 3/);
   });
 
-  itLong('keeps its column and the exit code, also in stored results', () =>
+  it('keeps its column and the exit code, also in stored results', () =>
     inFolder({ 'a.syncline': textWith('let lost = if steps > 0 then degree(steps + 5) else 0') }, async ({ call }) => {
       for (const args of [
         ['run', 'a.syncline', '--out', 'o'],
@@ -111,6 +110,5 @@ describe('a function that fails in a column', () => {
         assert.equal(stdout.match(/^warning: `lost` .*`degree/gm)?.length, 1, stdout);
         assert.match(stdout, /│ lost │/);
       }
-    }),
-  );
+    }));
 });

@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Claim, Experiment } from '../../../runtime/api/plan.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
-import { itLong } from '../../size.ts';
 import { at, binary, fold, literal, name, numbersAxis, trained } from '../operations/sample-experiment.ts';
 import { type OutcomeAt, recordsOf, sizesByAlgs } from './sample-results.ts';
 
@@ -161,7 +160,7 @@ describe('repeats', () => {
     assert.deepEqual(failure.axes, { size: MiB, alg: 'a', seed: 8 });
   });
 
-  itLong('have the arithmetic mean and the sample deviation', () => {
+  it('have the arithmetic mean and the sample deviation', () => {
     const figures = fc.array(fc.double({ min: -1e6, max: 1e6, noNaN: true }), { minLength: 1, maxLength: 9 });
     fc.assert(
       fc.property(figures, (values) => {

@@ -9,7 +9,7 @@ import { createRunReader } from '../../../runtime/host/records/run-reader.ts';
 import { EXPORTERS } from '../../../runtime/plugins/exporters.ts';
 import { inFolder } from '../../cli/call-cli.ts';
 import { pick, seededStream } from '../../seeded.ts';
-import { cases, itLong } from '../../size.ts';
+import { cases } from '../../size.ts';
 import { reportOf } from './report-of.ts';
 
 interface Study {
@@ -71,7 +71,7 @@ async function numbersOf(study: Study) {
 }
 
 describe('the numbers and winners of a random study', () => {
-  itLong('do not depend on names, on the order of values, or on a method that diverges', async () => {
+  it('do not depend on names, on the order of values, or on a method that diverges', async () => {
     const random = seededStream('studies');
     for (let k = 0; k < cases(20); k++) {
       const study = randomStudy(random);
@@ -85,7 +85,7 @@ describe('the numbers and winners of a random study', () => {
     }
   });
 
-  itLong('are saved with the same bytes by the editor and the command line', async () => {
+  it('are saved with the same bytes by the editor and the command line', async () => {
     const grid = linesOf({ ...randomStudy(seededStream('saved')), repeat: 3 });
     const search = [...grid.slice(0, 6).map((line) => line.replace('vary lr', 'search lr')), 'minimize loss'];
     for (const lines of [grid, search]) {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { SeriesChartModel } from '../../../runtime/api/report.ts';
 import { reportsOfText } from '../../language/semantics/functions/reports-of-text.ts';
-import { itLong, sampleGenerated } from '../../size.ts';
+import { sampleGenerated } from '../../size.ts';
 
 async function drawn(training: string, ...lines: string[]) {
   const [report] = await reportsOfText(
@@ -27,7 +27,7 @@ describe('a line under a budget', () => {
     ['sgd(0.001) across workers(1, computeTime: 1 s, timeToFailure: 1500 s, restart: 300 s) for 4000 s', 4000],
   ] as const) {
     for (const trace of ['measure trace(every: 25)', '']) {
-      itLong(`has the values of its seeds: ${training} ${trace}`, async () => {
+      it(`has the values of its seeds: ${training} ${trace}`, async () => {
         const { points, chart } = await drawn(
           training,
           'repeat 3',
@@ -48,14 +48,14 @@ describe('a line under a budget', () => {
     }
   }
 
-  itLong('leaves the steps of extremes unchanged', async () => {
+  it('leaves the steps of extremes unchanged', async () => {
     const lines = ['measure trace(every: 25)', 'let nearest = argmin(abs(steps - 40), over: step)', OVER_TIME];
     const { report, points } = await drawn('sgd(0.02) across workers(2, computeTime: 1 s) for 100 s', ...lines);
     assert.deepEqual([report.rows[0].nearest, points.length], [50, 101]);
   });
 
   for (const trace of ['measure trace', 'measure trace(every: 30)', '']) {
-    itLong(`reads both runs of a ratio at the same time: ${trace}`, async () => {
+    it(`reads both runs of a ratio at the same time: ${trace}`, async () => {
       const lines = ['vary t = [1 s, 3 s]', trace, 'chart line(x: wallClock, y: loss / loss[t: 1 s], series: t)'];
       const { points } = await drawn('sgd(0.01) across workers(2, computeTime: t) for 500 s', ...lines);
       assert.equal(points.at(-1)?.x, 500);

@@ -7,7 +7,6 @@ import { type AnswerTable, answerTable } from '../../../runtime/report/overview/
 import { numberTexts } from '../../../runtime/report/overview/number-texts.ts';
 import { overviewOf } from '../../../runtime/report/overview/overview.ts';
 import { tableKeys } from '../../../runtime/report/overview/table-keys.ts';
-import { itLong } from '../../size.ts';
 import { reportOf, runOf } from './report-of.ts';
 
 /** The loss is (1 - lr) ^ 4 / 2. */
@@ -31,7 +30,7 @@ describe('the first screen', () => {
     assert.deepEqual(overviewOf(readReport(JSON.parse(JSON.stringify(report)))!), overviewOf(report));
   });
 
-  itLong('marks a noisy candidate in its place, and does not name it as a leader', async () => {
+  it('marks a noisy candidate in its place, and does not name it as a leader', async () => {
     const report = await reportOf(
       'train softmaxRegression(digits, batch: 8) with method for 100 steps',
       'vary method = [sgd(1), momentum(0.08), nesterov(0.07), adam(0.02), signSgd(0.2)]',
@@ -113,7 +112,7 @@ describe('the first screen', () => {
 describe('companions', () => {
   const HELD_OUT = 'train softmaxRegression(prepared(iris, validation: 20%), batch: 8) with method for 10 steps';
 
-  itLong('have the test metric of the fresh seeds after tuning on validation rows', async () => {
+  it('have the test metric of the fresh seeds after tuning on validation rows', async () => {
     const { experiment, records } = await runOf(
       HELD_OUT,
       'vary method = [sgd(lr), adam(lr)]',
@@ -137,7 +136,7 @@ describe('companions', () => {
     }
   });
 
-  itLong('reach the answer of a single search', async () => {
+  it('reach the answer of a single search', async () => {
     const report = await reportOf(
       HELD_OUT.replace('method', 'sgd(lr)'),
       'search lr = [0.01, 0.1]',

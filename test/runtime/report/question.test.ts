@@ -4,7 +4,6 @@ import type { ExperimentReport } from '../../../runtime/api/report.ts';
 import { readReport } from '../../../runtime/base/records/report-schema.ts';
 import { defaultTable } from '../../../runtime/charts/files/summary-latex.ts';
 import { summaryTable } from '../../../runtime/charts/tables/summary-table.ts';
-import { itLong } from '../../size.ts';
 import { reportOf } from './report-of.ts';
 
 const criterionOf = ({ comparison }: ExperimentReport) => comparison!.criteria[0];
@@ -22,7 +21,7 @@ const TEAM = 'workers(8, computeTime: 100 ms, gradient: 100 MB)';
 const IRIS = 'train softmaxRegression(iris, batch: 8)';
 
 describe('the question of a tuned grid', () => {
-  itLong('selects settings by the time by which it ranks the methods', async () => {
+  it('selects settings by the time by which it ranks the methods', async () => {
     const report = await reportOf(
       `${IRIS} with method across ${TEAM} on switched(8, bandwidth: 1 Gbps) using ring for 96 steps`,
       'vary method = [localSgd(lr, period: h), ef21(sgd(lr), topK(10%))]',
@@ -48,7 +47,7 @@ describe('the question of a tuned grid', () => {
     });
   }
 
-  itLong('tunes by a test metric only with a goal, and then warns', async () => {
+  it('tunes by a test metric only with a goal, and then warns', async () => {
     const grid = [`${IRIS} with method for 10 steps`, 'vary method = [sgd(lr), adam(lr)]', 'vary lr = [0.01, 0.1]'];
     const charted = await reportOf(...grid, 'chart line(x: lr, y: testAccuracy, series: method)');
     const asked = await reportOf(...grid, 'maximize testAccuracy');
@@ -157,7 +156,7 @@ describe('the scoreboard', () => {
 });
 
 describe('a verdict', () => {
-  itLong('takes a range from the means, also if a noisy point is not beaten', async () => {
+  it('takes a range from the means, also if a noisy point is not beaten', async () => {
     const report = await reportOf(
       `${IRIS} with momentum(0.3, 0.5) across workers(4, delay: fixed(tau)) for 80 steps`,
       'vary tau = [1, 4, 8]',
@@ -170,7 +169,7 @@ describe('a verdict', () => {
     );
   });
 
-  itLong('counts a lead with the same ratio in every seed, which `significantly` does not', async () => {
+  it('counts a lead with the same ratio in every seed, which `significantly` does not', async () => {
     const report = await reportOf(
       'train streamingPca(2, 1, 0.5) with sgd(0.05) across workers(4, computeTime: 10 ms, gradient: 100 MB)',
       'on switched(4, bandwidth: speed) using ring until error <= 0.1 within 500 steps',
@@ -183,7 +182,7 @@ describe('a verdict', () => {
     assert.deepEqual([lead?.verdict, lead?.hasFixedRatio, report.expectations[0].passed], ['better', true, false]);
   });
 
-  itLong('names no onset within the noise', async () => {
+  it('names no onset within the noise', async () => {
     const { comparison } = await reportOf(
       'train quadratic(dimension: 10, condition: 10, noise: 0.1) with sgd(0.1) across workers(4, delay: fixed(tau)) for 500 steps',
       'vary tau = [0, 1, 2, 4, 8, 16, 32]',
@@ -202,16 +201,16 @@ describe('a verdict', () => {
         ),
       );
 
-    itLong('names the one with faster steps if their curves are equal', async () => {
+    it('names the one with faster steps if their curves are equal', async () => {
       assert.equal(await winnerWith(20), 'ring');
       assert.equal(await winnerWith(70), 'ring');
     });
 
-    itLong('does not name the one that has only stopped earlier', async () => {
+    it('does not name the one that has only stopped earlier', async () => {
       assert.notEqual(await winnerWith(100), 'doubling');
     });
 
-    itLong('names none if their curves differ', async () => {
+    it('names none if their curves differ', async () => {
       assert.equal(await winnerWith(70, '("ring", ring, 0.3), ("doubling", recursiveDoubling, 0.6)'), undefined);
     });
   });

@@ -5,7 +5,6 @@ import * as v from 'valibot';
 import type { SeriesChartModel } from '../../../runtime/api/report.ts';
 import { recordSchema } from '../../../runtime/base/records/schema.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
-import { itLong } from '../../size.ts';
 import { reportOf, runOf } from './report-of.ts';
 
 const WELLS = 'problem wells {\nstate p = [2, 2]\nloss = sum((p ^ 2 - 4) ^ 2) / 2\n}';
@@ -13,7 +12,7 @@ const LANGEVIN = 'optimizer langevin { x = x - 0.01 * gradientAt(x) + sqrt(0.02)
 const CLUSTER = ['train doubleWellCluster with svgd(0.01, particles: n) for 5 steps', 'vary n = [1, 6]'];
 
 describe('the report of a sampler', () => {
-  itLong('first draws the particles over the density, without a `measure` line', async () => {
+  it('first draws the particles over the density, without a `measure` line', async () => {
     const line = 'train circles with svgd(0.1, 6) for 5 steps';
     const [first, second] = (await reportOf(line)).charts as SeriesChartModel[];
     const { records } = await runOf(line, 'measure particles');
@@ -26,7 +25,7 @@ describe('the report of a sampler', () => {
     assert.equal(second.y.label, 'circleError');
   });
 
-  itLong('shows the modes that built-in and written samplers have missed, also from stored records', async () => {
+  it('shows the modes that built-in and written samplers have missed, also from stored records', async () => {
     const { experiment, records } = await runOf(
       WELLS,
       LANGEVIN,

@@ -4,7 +4,6 @@ import type { HeatmapModel } from '../../../runtime/api/report.ts';
 import { answersOfSearches } from '../../../runtime/charts/drawing/search-answer.ts';
 import { reportLatex } from '../../../runtime/charts/index.ts';
 import { searchTable } from '../../../runtime/charts/tables/search-table.ts';
-import { itLong } from '../../size.ts';
 import { reportOf } from './report-of.ts';
 
 const SEARCH = ['train quadratic([c]) with m for 1 steps', 'search lr = [0.125, 0.25, 0.5, 1]', 'minimize loss'];
@@ -35,7 +34,7 @@ describe('a summary table of a search', () => {
     assert.equal(rows[1].at(-1)?.text, '5.00 ± 1.00');
   });
 
-  itLong('has a cell for each trial if a searched setting is a heading', async () => {
+  it('has a cell for each trial if a searched setting is a heading', async () => {
     const { charts } = await reportOf(
       ...SEARCH,
       'vary (name, m) = [("A", sgd(lr)), ("B", sgd(k * lr))]',

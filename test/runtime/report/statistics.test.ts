@@ -11,7 +11,6 @@ import { vegaLite } from '../../../runtime/charts/files/vega-lite.ts';
 import { seedMeans } from '../../../runtime/charts/tables/seed-means.ts';
 import { isSummary, summaryTable } from '../../../runtime/charts/tables/summary-table.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
-import { itLong } from '../../size.ts';
 import { reportOf, runOf } from './report-of.ts';
 
 const tablesOf = ({ charts }: ExperimentReport) => charts.filter(isSummary);
@@ -139,7 +138,7 @@ describe('runs that did not reach their target', () => {
     assert.equal(createReport({ ...experiment, traits: undefined }, records).expectations[0].passed, true);
   });
 
-  itLong('leave a search without a mean of its fresh seeds', async () => {
+  it('leave a search without a mean of its fresh seeds', async () => {
     const report = await reportOf(
       'train leastSquares(gaussianRegression, batch: 1) with method until loss <= 1e-3 within 45 steps',
       'vary method = [sgd(lr), momentum(lr, 0.5)]',
@@ -322,7 +321,7 @@ describe('metrics of a whole run', () => {
     });
   });
 
-  itLong('include the communication rounds, with and without simulated time', async () => {
+  it('include the communication rounds, with and without simulated time', async () => {
     const bodies = [
       'optimizer local { x = x - 0.1 * gradientAt(x)\nif step mod 4 == 3 { x = average(x) + 0 * average(x * x) } }',
       'optimizer extra { x = x - 0.1 * average(gradientAt(x - 0.1 * average(gradientAt(x)))) }',

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { describeRerun } from '../../../runtime/report/comparison/sentences/rerun.ts';
 import { overviewOf } from '../../../runtime/report/overview/overview.ts';
 import { inFolder } from '../../cli/call-cli.ts';
-import { itLong } from '../../size.ts';
 import { reportOf } from './report-of.ts';
 
 describe('a trend along coupled axes', () => {
@@ -42,7 +41,7 @@ describe('a rerun with another axis', () => {
 });
 
 describe('the explanation of a goal in dollars', () => {
-  itLong('lists a rate that reaches the target in fewer steps', () => {
+  it('lists a rate that reaches the target in fewer steps', () => {
     // The target needs ln(0.002) / (2 ln(1 - lr)) steps: 3,106 at 0.001, and 413 at 0.0075.
     const text = `experiment e {
       train quadratic([1, 100]) with sgd(lr) across workers(4, computeTime: 1 s, price: 2.5) until loss <= 0.001 within 10_000 steps
@@ -82,13 +81,13 @@ describe('the spread test of a sampler', () => {
     return structuredNotes.filter(({ code }) => code === 'posterior/narrow').map(({ data }) => data?.index);
   };
 
-  itLong('names a single weight whose particles are far too narrow', async () => {
+  it('names a single weight whose particles are far too narrow', async () => {
     assert.deepEqual([await warningsWith(30), await warningsWith(1)], [[3], []]);
   });
 });
 
 describe('the grid of an energy model', () => {
-  itLong('gets a warning if it misses the tail of a table, and none once it has converged', () => {
+  it('gets a warning if it misses the tail of a table, and none once it has converged', () => {
     // Quantiles of a Laplace density, stretched to a heavier tail, in two unrelated orders.
     const quantile = (k: number): number => Math.sign(k - 99.5) * (-Math.log(1 - Math.abs(k - 99.5) / 100)) ** 1.8;
     const table = `a,b\n${Array.from({ length: 200 }, (_, k) => `${quantile(k)},${quantile((k * 77 + 13) % 200)}`).join('\n')}`;

@@ -8,7 +8,7 @@ import { createPointRunner, type PointRunner } from '../../../runtime/operations
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { drawChosen } from '../../../runtime/report/charts/chosen-chart.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
-import { itLong, sample } from '../../size.ts';
+import { sample } from '../../size.ts';
 import { reportOf, runOf } from './report-of.ts';
 
 const train = (method: string): string => `train quadratic([1, 10]) with ${method} for 40 steps`;
@@ -148,7 +148,7 @@ describe('the default charts of a tuned comparison', () => {
     ],
     2,
   )) {
-    itLong(`are the best curves, the sensitivity and a table, with ${word}`, async () => {
+    it(`are the best curves, the sensitivity and a table, with ${word}`, async () => {
       const report = await reportOf(...methods, `${word} lr = [0.001, 0.05, 500]`, `${word} beta = [0.1, 0.5]`, more);
       const [curves, sensitivity, table] = report.charts as [SeriesChartModel, SeriesChartModel, HeatmapModel];
       assert.deepEqual(

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { AxisValue } from '../../../runtime/api/run.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
-import { cases, itLong } from '../../size.ts';
+import { cases } from '../../size.ts';
 import { at, binary, literal, name, not } from '../operations/sample-experiment.ts';
 import { type Outcome, recordsOf, sizesByAlgs } from './sample-results.ts';
 
@@ -100,7 +100,7 @@ describe('results of random claims', () => {
     );
   });
 
-  itLong('never change when more points finish, in any order and with any results', () => {
+  it('never change when more points finish, in any order and with any results', () => {
     const outcome = fc.oneof({ weight: 5, arbitrary: time }, fc.constant(null), fc.constant('lost'));
     const order = fc.shuffledSubarray([0, 1, 2, 3, 4, 5], { minLength: 6, maxLength: 6 });
     fc.assert(

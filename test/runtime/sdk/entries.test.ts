@@ -13,7 +13,6 @@ import { ENTRIES } from '../../../runtime/sdk/entries.ts';
 import { bundle } from '../../bundles.ts';
 import { inFolder, inFolderWithSharedPlugins } from '../../cli/call-cli.ts';
 import { installPackage } from '../../link-folder.ts';
-import { itLong } from '../../size.ts';
 
 const KINDS = 'runtime/plugins';
 const IMPORT = /^import (type )?\{([^}]*)\} from '(\.[^']+)';$/gm;
@@ -80,7 +79,7 @@ const kinds = [${names.map((_, i) => `m${i}`)}].flatMap(Object.values).filter((v
     for (const name of copied) copy(`${KINDS}/${name}.ts`, files);
   });
 
-  itLong('pass their conformance tests as a plugin', () => {
+  it('pass their conformance tests as a plugin', () => {
     const test = `import { conformance } from 'syncline/testing';
 ${imports(copied)}
 const passed = new Set();
@@ -107,7 +106,7 @@ console.log([...passed].join());`;
     });
   });
 
-  itLong('give the same results under other names, without an installed package', () => {
+  it('give the same results under other names, without an installed package', () => {
     const more = [
       'layers/dense',
       'divisions/parallel',

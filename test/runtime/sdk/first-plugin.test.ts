@@ -14,7 +14,6 @@ import { guarded } from '../../../runtime/sdk/validation/guard.ts';
 import { inFolder } from '../../cli/call-cli.ts';
 import { exportAll } from '../../driver/pytorch/export-all.ts';
 import { reportsOfText } from '../../language/semantics/functions/reports-of-text.ts';
-import { itLong } from '../../size.ts';
 
 const TERSE = { summary: 'Mine.', doc: 'Mine.', cites: [] };
 const catalogOf = (kind: AnyDescriptor): Catalog =>
@@ -49,7 +48,7 @@ function adviceFor(kind: AnyDescriptor): string {
 }
 
 describe('a first plugin', () => {
-  itLong('passes the conformance rules with short documentation and a one-step all-reduce', () => {
+  it('passes the conformance rules with short documentation and a one-step all-reduce', () => {
     const pairwise = defineAlgorithm({
       ...TERSE,
       name: 'pairwise',
@@ -102,7 +101,7 @@ describe('a first plugin', () => {
     assert.match(await notesOf(copying as never, compressed), /`compress` of `copying` returned a new vector/);
   });
 
-  itLong('exports its optimizer through its text, or learns what is wrong with it', async () => {
+  it('exports its optimizer through its text, or learns what is wrong with it', async () => {
     const exported = async (written?: string): Promise<string> =>
       JSON.stringify((await exportAll(TRAINING, catalogOf(heavy(() => {}, written))))[0].exported);
     const text = '  fn unit(v: vector) = v / norm(v)\n  optimizer other(lr: positive) { x = x - lr * unit(gradient) }';

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { itLong } from '../../size.ts';
 import { distances, median, runsToBest } from './compare-searches.ts';
 import { TEST_FUNCTIONS } from './test-functions.ts';
 
@@ -9,7 +8,7 @@ describe('a search compared with others', () => {
   it('is within 5 % of the best of 128 settings of a training after 12 runs', () =>
     assert.ok(median(seeds(15).map(runsToBest)) <= 12));
 
-  itLong('is closer to the minimum of standard functions than Optuna after 30 runs, on the whole', () => {
+  it('is closer to the minimum of standard functions than Optuna after 30 runs, on the whole', () => {
     const ratios = TEST_FUNCTIONS.map((one) => {
       const found = median(seeds(3).map((seed) => distances(one, seed, 30)[29]));
       return Math.log(found / one.optuna[0]);

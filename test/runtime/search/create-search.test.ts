@@ -4,7 +4,6 @@ import { randomNumbers } from '../../../runtime/search/random-numbers.ts';
 import type { Outcome } from '../../../runtime/search/scores.ts';
 import { pointAt, type Space } from '../../../runtime/search/space.ts';
 import type { Stopping } from '../../../runtime/search/stop-trials.ts';
-import { itLong } from '../../size.ts';
 
 const BOWL: Space = {
   axes: [
@@ -62,7 +61,7 @@ describe('the runs of a search', () => {
     assert.ok(runs.some(({ trial, repeat }) => trial > 0 && repeat === 2));
   });
 
-  itLong('are the same for any number of workers', () => {
+  it('are the same for any number of workers', () => {
     const alone = runsOf(bowl, { budget: 24 });
     for (const jobs of [2, AT_ONCE, 9]) assert.deepEqual(runsOf(bowl, { budget: 24, jobs }), alone);
   });
@@ -74,7 +73,7 @@ describe('the runs of a search', () => {
     for (const jobs of [2, 9]) assert.deepEqual(runsOf(bowl, { budget: 12, stopping: 'clock', jobs }), alone);
   });
 
-  itLong('use up a long budget on a smooth function, and keep the limit of the best', () => {
+  it('use up a long budget on a smooth function, and keep the limit of the best', () => {
     const axis = { form: 'range', from: -5, to: 5, log: false, whole: false } as const;
     const sphere = ({ point }: SearchRun): Outcome => ({
       values: [point.reduce<number>((sum, x) => sum + (x! - 1) ** 2, 1)],

@@ -8,7 +8,7 @@ import { searchInThread } from '../../../runtime/operations/search/search-in-thr
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { anyExperimentOf } from '../../language/experiment-of.ts';
-import { itLong, sample } from '../../size.ts';
+import { sample } from '../../size.ts';
 
 async function searched(...lines: string[]) {
   const experiment = await anyExperimentOf(`experiment e {\n${lines.join('\n')}\n}`);
@@ -23,14 +23,14 @@ const AXES = ['search t = 1 .. 8', 'search p = 1 .. 8', 'search z = [1, 3]', 'se
 
 describe('a search over divisions of a model', () => {
   for (const goal of sample(['minimize days', 'maximize utilization', 'minimize memory', 'maximize tensorTime'], 4)) {
-    itLong(`finds with a few runs what runs of all points find: ${goal}`, async () => {
+    it(`finds with a few runs what runs of all points find: ${goal}`, async () => {
       const [few, all] = await Promise.all([10, 300].map((n) => searched(LINE, ...AXES, `${goal} within ${n} runs`)));
       assert(few.nTried <= 10 && all.nTried > 30, `found ${few.nTried} and ${all.nTried} runs`);
       assert.deepEqual(few.best[0].values, all.best[0].values);
     });
   }
 
-  itLong('finds the front of two goals', async () => {
+  it('finds the front of two goals', async () => {
     const [few, all] = await Promise.all(
       [25, 300].map((n) => searched(LINE, ...AXES, `minimize days within ${n} runs`, 'minimize memory')),
     );
@@ -38,7 +38,7 @@ describe('a search over divisions of a model', () => {
     assert.deepEqual(few.best, all.best);
   });
 
-  itLong('has a reason for every point that it does not run, and no run fails', async () => {
+  it('has a reason for every point that it does not run, and no run fails', async () => {
     const { screening, nTried, nValid, report } = await searched(LINE, ...AXES, 'minimize days within 10 runs');
     const { nPoints, nUnfit, nTooLarge, nBounded, nEstimated } = screening!;
     // Ten pairs of `t` and `p` divide eight ranks.
@@ -49,7 +49,7 @@ describe('a search over divisions of a model', () => {
     assert.match(answersOfSearches(report)[0].tried, /^8 points tried; of all 256, 216 do not fit the model/);
   });
 
-  itLong('runs the same points for another order of its lines', async () => {
+  it('runs the same points for another order of its lines', async () => {
     const [one, other] = await Promise.all(
       [AXES, AXES.toReversed()].map((axes) => searched(LINE, ...axes, 'minimize days within 10 runs')),
     );

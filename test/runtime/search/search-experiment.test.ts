@@ -17,7 +17,6 @@ import { searchInThread } from '../../../runtime/operations/search/search-in-thr
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { anyExperimentOf } from '../../language/experiment-of.ts';
-import { itLong } from '../../size.ts';
 
 async function searched(...lines: string[]) {
   const experiment = await anyExperimentOf(`experiment e {\n${lines.join('\n')}\n}`);
@@ -71,7 +70,7 @@ describe('a search', () => {
     assert.equal(report.expectations[0].passed, true);
   });
 
-  itLong('leaves out settings that a run does not read', async () => {
+  it('leaves out settings that a run does not read', async () => {
     const { report } = await searched(
       'train quadratic(4) with rule until loss < 1e-3 within 300 steps',
       'search rule = [sgd(lr: rate), momentum(lr: rate, momentum: keep)]',
@@ -128,7 +127,7 @@ describe('a search', () => {
     'expect wallClock <= 30 s',
   ];
 
-  itLong('takes its answer and its claims from fresh seeds, outside the budget', async () => {
+  it('takes its answer and its claims from fresh seeds, outside the budget', async () => {
     const { report, records, experiment } = await searched(...NOISY);
     const [{ axes, values, fresh }] = report.searches?.[0].best ?? [];
     const again = await anyExperimentOf(
@@ -173,7 +172,7 @@ describe('a search', () => {
     assert.equal(records.length, 8);
   });
 
-  itLong('stops runs that take much longer than the best, and never stores them as finished', async () => {
+  it('stops runs that take much longer than the best, and never stores them as finished', async () => {
     const { report, records, experiment } = await searched(...NOISY);
     const stopped = report.rows.filter((row) => row.stopped === 1);
     assert.ok(
@@ -221,7 +220,7 @@ describe('a search', () => {
     }
   });
 
-  itLong('with halving stops runs that are behind after a ninth or a third of their steps', async () => {
+  it('with halving stops runs that are behind after a ninth or a third of their steps', async () => {
     const { report } = await searched(
       'train softmaxRegression(iris, batch: 50) with sgd(lr: rate) for 90 steps',
       'search rate = 0.001 .. 30 log',

@@ -1,7 +1,6 @@
 /** `aggregationFlops` and its time equal counts by hand, for 8 workers and 50 coordinates. */
 import assert from 'node:assert/strict';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../size.ts';
 import { runOf } from '../report/report-of.ts';
 
 const [N, D, STEPS] = [8, 50, 4];
@@ -43,7 +42,7 @@ const PER_CALL: Readonly<Record<string, number>> = {
 };
 
 describe('`aggregationFlops`', () => {
-  itLong('equals the closed form of every built-in aggregator, and takes that time', async () => {
+  it('equals the closed form of every built-in aggregator, and takes that time', async () => {
     for (const [rule, flops] of Object.entries(PER_CALL)) {
       const timed = await run(`sgd(0.01) across workers(${N}, aggregator: ${rule}, computeTime: 1 s, ${SLOW})`);
       assert.equal(timed.flops, STEPS * flops, rule);
@@ -114,7 +113,7 @@ describe('`aggregationFlops`', () => {
     assert.match(notes, /scaled to the size of `gradient`/);
   });
 
-  itLong('does not depend on the size of the problem that represents the model', async () => {
+  it('does not depend on the size of the problem that represents the model', async () => {
     const rules = Object.keys(PER_CALL).filter((rule) => !rule.startsWith('geometricMedian'));
     for (const rule of [...rules, 'bucketing(krum(faulty: 0))', 'nearestNeighborMixing(krum(faulty: 1), faulty: 2)']) {
       const operation = `sgd(0.01) across workers(${N}, aggregator: ${rule}, gradient: ${4 * D} B)`;

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { RunRecord, SummaryRecord } from '../../../runtime/api/run.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { pick, seededStream } from '../../seeded.ts';
-import { cases, itLong } from '../../size.ts';
+import { cases } from '../../size.ts';
 import { reportOf, runOf } from '../report/report-of.ts';
 
 const summaries = (records: readonly RunRecord[]): SummaryRecord[] =>
@@ -31,7 +31,7 @@ const UNITS = { epochs: 'epochs', wallClock: 's', communicationRounds: 'rounds',
 const READS_ALL = 'let read = epochs + communicationRounds + bytesUploaded / 1 B';
 
 describe('a budget', () => {
-  itLong('ends a run with the last step or round that fits, which equals the beginning of a longer run', async () => {
+  it('ends a run with the last step or round that fits, which equals the beginning of a longer run', async () => {
     const random = seededStream('budgets');
     for (let i = 0; i < cases(60); i++) {
       const training = `train ${PROBLEM} with ${TRAININGS[i % TRAININGS.length]}`;
@@ -101,7 +101,7 @@ describe('a budget', () => {
     );
   });
 
-  itLong('is reported if it can never be used up', async () => {
+  it('is reported if it can never be used up', async () => {
     const silent = 'optimizer silent() { x = x - 0.1 * gradientAt(x) }';
     const { failures } = await reportOf(silent, 'train quadratic([1]) with silent across workers(2) for 30 rounds');
     assert.match(failures[0].message, /budget of 30 rounds is never used up/);

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { singleMessages } from '../../../runtime/training/index.ts';
 import { analyze } from '../../language/marks.ts';
-import { itLong } from '../../size.ts';
 import { assertSameWeights, trainEach } from '../bodies/methods/run-file.ts';
 import { runLine } from './clock/run-line.ts';
 
@@ -43,7 +42,7 @@ describe('attacks on asynchronous workers', () => {
 });
 
 describe('compressors', () => {
-  itLong('shorten the messages of `scaffold` and `adPsgd`, which still learn, in one sweep', async () => {
+  it('shorten the messages of `scaffold` and `adPsgd`, which still learn, in one sweep', async () => {
     const run = (compression: string) =>
       trainEach(
         '',

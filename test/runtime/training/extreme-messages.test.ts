@@ -1,6 +1,6 @@
 /** Vectors that are infinite, heavily compressed, or compressed twice. */
 import assert from 'node:assert/strict';
-import { itLong, sample } from '../../size.ts';
+import { sample } from '../../size.ts';
 import { trainEach } from '../bodies/methods/run-file.ts';
 
 describe('robust aggregators', () => {
@@ -54,7 +54,7 @@ describe('composed compressors', () => {
 });
 
 describe('the default consensus step of CHOCO-SGD', () => {
-  itLong('keeps the workers together', async () => {
+  it('keeps the workers together', async () => {
     const rules = [
       'topK(2%)',
       'topK(10%)',

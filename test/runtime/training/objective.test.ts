@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import type { Dataset } from '../../../runtime/api/oracles.ts';
 import { dataSmoothness } from '../../../runtime/training/objective/smoothness.ts';
-import { itLong } from '../../size.ts';
 import { assertNear, type Trained, trainEach } from '../bodies/methods/run-file.ts';
 
 const DECLARATIONS = `
@@ -23,21 +22,18 @@ async function run(line: string, read: string, rule = 'sgd(0.2)', declarations =
 const written = (loss: string): string => `problem p { state w = [1, 2]\nloss = ${loss} }`;
 
 describe('`suboptimality` and `gradientNorm`', () => {
-  itLong(
-    'agree between a written and a built-in loss, and vanish for the objective that the workers minimize',
-    async () => {
-      for (const objective of ['samples', 'workers']) {
-        const rest = `split: blocks, objective: ${objective}) with rule across workers(4) for 300 steps`;
-        const read = 'suboptimality + gradientNorm';
-        const { metrics } = await run(`logisticRegression(${DATA}, regularization: 0.1, ${rest}`, read, 'sgd(0.8)');
-        const other = await run(`logistic(${DATA}, ${rest}`, read, 'sgd(0.8)');
-        for (const name of ['loss', 'suboptimality', 'gradientNorm'])
-          assertNear(metrics[name], other.metrics[name], name);
-        assert.equal((metrics.suboptimality ?? 1) < 1e-14, objective === 'workers');
-        assert.equal((metrics.gradientNorm ?? 1) < 1e-9, objective === 'workers');
-      }
-    },
-  );
+  it('agree between a written and a built-in loss, and vanish for the objective that the workers minimize', async () => {
+    for (const objective of ['samples', 'workers']) {
+      const rest = `split: blocks, objective: ${objective}) with rule across workers(4) for 300 steps`;
+      const read = 'suboptimality + gradientNorm';
+      const { metrics } = await run(`logisticRegression(${DATA}, regularization: 0.1, ${rest}`, read, 'sgd(0.8)');
+      const other = await run(`logistic(${DATA}, ${rest}`, read, 'sgd(0.8)');
+      for (const name of ['loss', 'suboptimality', 'gradientNorm'])
+        assertNear(metrics[name], other.metrics[name], name);
+      assert.equal((metrics.suboptimality ?? 1) < 1e-14, objective === 'workers');
+      assert.equal((metrics.gradientNorm ?? 1) < 1e-9, objective === 'workers');
+    }
+  });
 
   it('have their closed form', async () => {
     const { metrics } = await run(
@@ -63,7 +59,7 @@ describe('`suboptimality` and `gradientNorm`', () => {
     }
   });
 
-  itLong('give the rate at which gradient descent lowers the loss', async () => {
+  it('give the rate at which gradient descent lowers the loss', async () => {
     for (const problem of [
       'leastSquares(gaussianRegression)',
       'softmaxRegression(iris)',
@@ -93,7 +89,7 @@ describe('`suboptimality` and `gradientNorm`', () => {
 });
 
 describe('`for n epochs`', () => {
-  itLong('ends when the gradients of all workers have used that many passes over the data', async () => {
+  it('ends when the gradients of all workers have used that many passes over the data', async () => {
     const builtIn = 'logisticRegression(blobs(samples: 60), batch: 3)';
     for (const [problem, team, rule, steps] of [
       [builtIn, '2', 'sgd(0.1)', 20],
@@ -127,7 +123,7 @@ describe('smoothness constants', () => {
     return (await run(`${problem} with rule across workers(3) for 1 steps`, 'loss', 'show', method)).rows[0][0];
   }
 
-  itLong('are the largest eigenvalues of the Hessians', async () => {
+  it('are the largest eigenvalues of the Hessians', async () => {
     const problem = written('(worker + 1) * (dot(w, w) + w[0] * w[1])');
     assertNear(await constant('p', 'smoothness', problem), 6, 'of all', 1e-9);
     assertNear(await constant('p', 'smoothnessOf(2)', problem), 9, 'of a worker', 1e-9);

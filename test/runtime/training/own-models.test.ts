@@ -8,7 +8,6 @@ import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { partitionOf, type Split } from '../../../runtime/training/methods/data/partition.ts';
-import { itLong } from '../../size.ts';
 import { assertNear, trainEach } from '../bodies/methods/run-file.ts';
 
 /** Ann's labels are twice the feature, Bob's are its negative. Ann has four rows, Bob two. */
@@ -38,7 +37,7 @@ const WRITTEN = `problem linear(data: dataset) {
 }`;
 
 describe('metrics of the own models of workers', () => {
-  itLong('Ditto has the value that NumPy gives, and its sentence and chart report it', async () => {
+  it('Ditto has the value that NumPy gives, and its sentence and chart report it', async () => {
     const { rows, answer, charts } = await report(`
       optimizer personal(lr: positive, pull: real, period: count) {
         state w      = x
@@ -63,7 +62,7 @@ describe('metrics of the own models of workers', () => {
     assert.match(charts[0].title, /^ownLoss/);
   });
 
-  itLong('equal the usual metrics for one model on equal parts, and are only recorded if they are read', async () => {
+  it('equal the usual metrics for one model on equal parts, and are only recorded if they are read', async () => {
     for (const problem of [
       'softmaxRegression(iris, split: sorted)',
       'network([dense(4, 3)], data: iris, split: dealt)',

@@ -1,6 +1,6 @@
 /** Each printed `stepBound` against runs just below and above it. */
 import assert from 'node:assert/strict';
-import { itLong, sample } from '../../size.ts';
+import { sample } from '../../size.ts';
 import { assertNear, issuesOfTraining, trainEach } from '../bodies/methods/run-file.ts';
 
 const PROBLEM = 'quadratic([1, 0.3], noise: 1e-6)';
@@ -88,7 +88,7 @@ describe('`stepBound`', () => {
     assertNear((await boundsOf(['sgd(LR)'], 'delay: fixed(5)'))[0], 2 * Math.sin(Math.PI / 22), 'limit');
   });
 
-  itLong('has no value where no limit is known', async () => {
+  it('has no value where no limit is known', async () => {
     for (const settings of OTHER_SETTINGS)
       assert.deepEqual(new Set(await boundsOf([...RULES, 'ogda(LR)'], settings)), new Set([null]), settings);
     assert.deepEqual(await boundsOf(['localSgd(LR)', 'ogda(LR)'], LINEAR_SETTINGS[3]), [null, null]);

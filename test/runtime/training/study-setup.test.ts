@@ -1,6 +1,5 @@
 /** Validation splits, data on honest workers, wrapped aggregators and unequal quadratics. */
 import assert from 'node:assert/strict';
-import { itLong } from '../../size.ts';
 import { assertNear, assertSameWeights, issuesOfTraining, trainEach } from '../bodies/methods/run-file.ts';
 import { reportOf } from '../report/report-of.ts';
 
@@ -56,7 +55,7 @@ describe('a validation split', () => {
 });
 
 describe('`dataOwners: honest`', () => {
-  itLong('makes a perfect defense equal to a run without attackers', async () => {
+  it('makes a perfect defense equal to a run without attackers', async () => {
     const declarations = `aggregator oracle { result = mean([ofWorker(all, j) for j in 2 ..< workers]) }
       problem fit(data: dataset) {
         state w = zeros(featureCount(data))

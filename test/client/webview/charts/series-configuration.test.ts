@@ -5,7 +5,6 @@ import { seriesConfiguration } from '../../../../client/webview/charts/series-co
 import type { Theme } from '../../../../client/webview/theme.ts';
 import type { SeriesChartModel } from '../../../../runtime/api/report.ts';
 import { withHidden } from '../../../../runtime/charts/drawing/shown-chart.ts';
-import { itLong } from '../../../size.ts';
 
 const theme = { palette: ['#111111', '#222222'], fontSize: 13, fontFamily: 'sans-serif' } as unknown as Theme;
 
@@ -27,7 +26,7 @@ describe('line chart', () => {
     assert.equal(dataset.pointRadius, 4);
   });
 
-  itLong('of a trace has no markers, and no more points than can be seen', () => {
+  it('of a trace has no markers, and no more points than can be seen', () => {
     const model = trace(100_000);
     const [dataset] = seriesConfiguration(model, { theme, pixelRatio: 1 }).data.datasets as ChartDataset<
       'line',

@@ -3,7 +3,6 @@
  * it.
  */
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { analyze } from '../../marks.ts';
 
 const RING = `algorithm own {
@@ -58,7 +57,7 @@ describe('an algorithm with one word changed', () => {
     ['the ring', RING],
     ['the tree', TREE],
   ] as const) {
-    itLong(`${name}: its error is on a statement that can have caused it`, async () => {
+    it(`${name}: its error is on a statement that can have caused it`, async () => {
       const seen = { right: 0, transfer: 0, name: 0, other: 0 };
       for (const changed of changedOnce(algorithm)) {
         const text = changed + EXPERIMENT;

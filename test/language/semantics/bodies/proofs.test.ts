@@ -1,6 +1,5 @@
 /** Errors from the proof of an algorithm are shown at the statement that causes them, for every network on which it is used. */
 
-import { itLong } from '../../../size.ts';
 import { expectIssues } from '../../marks.ts';
 
 /** An algorithm that is used on four ranks. */
@@ -136,7 +135,7 @@ experiment e {
       }
     `));
 
-  itLong('warns of a run that is too large, unless its algorithm has a closed form', () =>
+  it('warns of a run that is too large, unless its algorithm has a closed form', () =>
     expectIssues(`
       experiment e {
         alltoall 1 MiB on switched(8192, bandwidth: 1 GB/s) using direct
@@ -157,8 +156,7 @@ experiment e {
         allgather 1 MiB on switched(8192, bandwidth: 1 GB/s) using nccl
                                                                    ^^^^ warning algorithm/beyond-limit
       }
-    `),
-  );
+    `));
 
   it('rejects a schedule that is too large to be proved', () =>
     expectIssues(`

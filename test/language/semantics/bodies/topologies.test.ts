@@ -1,6 +1,5 @@
 /** Bodies of topologies: errors are shown at their statement, for every use of the topology. */
 
-import { itLong } from '../../../size.ts';
 import { expectIssues } from '../../marks.ts';
 
 describe('the body of a topology', () => {
@@ -210,7 +209,7 @@ describe('the body of a topology', () => {
       }
     `));
 
-  itLong('is limited in the number of its statements', () =>
+  it('is limited in the number of its statements', () =>
     expectIssues(`
       topology forever {
         node a[2]
@@ -222,8 +221,7 @@ describe('the body of a topology', () => {
         node a[2_000_000]
         ^^^^^^^^^^^^^^^^^ topology/too-large expected at most 1,048,576 ranks
       }
-    `),
-  );
+    `));
 });
 
 describe('statements of a body', () => {

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { memoryOfMachine, useMemoryOfMachine } from '../../../../runtime/base/numbers/machine-memory.ts';
-import { itLong } from '../../../size.ts';
 import { analyze } from '../../marks.ts';
 
 describe('the memory check', () => {
@@ -26,12 +25,12 @@ describe('the memory check', () => {
     `quadratic(dimension: 1_000_000) with localSgd(0.1, period: 2) across workers(${nWorkers})`;
   const manyArrays = (dimension: number) => `quadratic(dimension: ${dimension}) with listing`;
 
-  itLong('allows large arrays in Node', async () => {
+  it('allows large arrays in Node', async () => {
     assert.deepEqual([await warningOf(oneArray(400)), await warningOf(manyArrays(999_000))], ['', '']);
   });
 
   // PartitionAlloc stops at about 2 GiB (Electron pull request 52923), and the allocator of V8's sandbox at 8 GiB.
-  itLong('knows the limits of Electron, and says what to do instead', async () => {
+  it('knows the limits of Electron, and says what to do instead', async () => {
     process.versions.electron = '37.0.0';
     assert.equal(await warningOf(oneArray(260)), '');
     assert.match(await warningOf(oneArray(300)), /one array of 2.4 GB.*at most 2.15 GB.*`syncline run` in a terminal/);

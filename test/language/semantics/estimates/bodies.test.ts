@@ -6,7 +6,7 @@ import { estimateSeconds } from '../../../../language/semantics/estimates/estima
 import { memoryOfMachine, useMemoryOfMachine } from '../../../../runtime/base/numbers/machine-memory.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { trainEach } from '../../../runtime/bodies/methods/run-file.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { analyze, expectIssues, fullText } from '../../marks.ts';
 import { WRITTEN_KINDS } from '../../written-kinds.ts';
 
@@ -28,7 +28,7 @@ const ofBody = (statements: string, rest = 'with mine'): Promise<number> =>
   secondsOf(`optimizer mine {\nx = x - 0.1 * gradient\n${statements}\n}`, `quadratic ${rest} for 1000 steps`);
 
 describe('the estimated time of a body', () => {
-  itLong('is near the measured time, and the estimate of the built-in version', async () => {
+  it('is near the measured time, and the estimate of the built-in version', async () => {
     const [written, builtIn] = ['orthogonalSteps', 'muon'].map((name) =>
       secondsOf(WRITTEN_KINDS, `${network(1000)} with ${name}(lr: 0.01) for 1000 steps`),
     );
@@ -36,13 +36,13 @@ describe('the estimated time of a body', () => {
     assertWithin(await written, await builtIn, 3);
   });
 
-  itLong('counts pairs of workers', async () => {
+  it('counts pairs of workers', async () => {
     const on = (n: number) =>
       secondsOf(WRITTEN_KINDS, `gaussianMixture with steinParticles(0.1, 0.5) across workers(${n}) for 5000 steps`);
     assertWithin((await on(2048)) / (await on(512)), 16, 1.1);
   });
 
-  itLong('counts no copy for the assignment of an element', async () => {
+  it('counts no copy for the assignment of an element', async () => {
     const on = (n: number) => ofBody(`let v = zeros(${n})\nfor i in 0 ..< ${n} { v[i] = i }\nx = x + v[1]`);
     assertWithin((await on(100_000)) / (await on(10_000)), 10, 1.1);
   });
@@ -84,7 +84,7 @@ describe('the estimated time of a body', () => {
     assertWithin(await ofBody(HEAVY, 'with ef21(mine, topK(10%)) across workers(8)'), once, 1.1);
   });
 
-  itLong('counts compressors, aggregators, attacks and problems', async () => {
+  it('counts compressors, aggregators, attacks and problems', async () => {
     const once = await ofBody(HEAVY);
     const heavy = HEAVY.replace('x = x +', 'result = zeros() +');
     for (const [declaration, setting, times] of [
@@ -112,13 +112,13 @@ describe('the memory of a body', () => {
     return found && Number(/needs at least ([\d.]+) GB/.exec(found.message)?.[1]);
   }
 
-  itLong('has the values and messages of all workers', async () => {
+  it('has the values and messages of all workers', async () => {
     const on = (n: number) => gigabytesOf(WRITTEN_KINDS, `${network(3162)} with localSteps(0.01) across workers(${n})`);
     assert.equal(await on(8), undefined);
     assertWithin((await on(128))!, 35, 1.3);
   });
 
-  itLong('has the items of lists, and the states of layers and of inner rules', async () => {
+  it('has the items of lists, and the states of layers and of inner rules', async () => {
     const list = 'optimizer mine { state old = [zeros() for k in 1 .. 5000]\nx = x - old[0] }';
     assertWithin((await gigabytesOf(list, 'quadratic(dimension: 1_000_000) with mine'))!, 80, 1.1);
     const square = 'optimizer mine { for each layer { state l = identity(rows)\nx = l @ x } }';
@@ -188,7 +188,7 @@ describe('the limits of a body', () => {
 });
 
 describe('the experiments of the benchmark for bodies', () => {
-  itLong('have no errors together with the texts of the built-in methods', async () => {
+  it('have no errors together with the texts of the built-in methods', async () => {
     const { issues } = await analyze(`${WRITTEN_KINDS}\n${readFileSync('test/bench/bodies.syncline', 'utf8')}`);
     assert.deepEqual(issues.filter(({ severity }) => severity === 'error').map(fullText), []);
   });

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { estimateSeconds, roughTime } from '../../../../language/semantics/estimates/estimate-time.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 import { analyze, expectIssues } from '../../marks.ts';
 
 async function secondsOf(lines: string): Promise<number | undefined> {
@@ -45,7 +44,7 @@ describe('the estimated time of an experiment', () => {
     close(await secondsOf('alltoall 1 MiB on h100(2048) using direct'), 3e-4 + 8 * 16_384 * 2e-6);
   });
 
-  itLong('of an all-reduce with more chunks than ranks: by its chunks', async () =>
+  it('of an all-reduce with more chunks than ranks: by its chunks', async () =>
     close(
       await secondsOf(
         'allreduce 1 MiB on ring(4, bandwidth: 1 GB/s) using doubleBinaryTree(chunks: 65_536, channels: 2)',
@@ -54,8 +53,7 @@ describe('the estimated time of an experiment', () => {
       // fewer than the sampled ones.
       3e-4 + 2 * 2 * 3 * 65_536 * 2 * 0.2e-6,
       0.01,
-    ),
-  );
+    ));
 
   it('of an all-reduce with few transfers on many ranks: by the transfers of its schedule', async () => {
     const on = (algorithm: string) =>
@@ -76,12 +74,11 @@ describe('the estimated time of an experiment', () => {
     assert.ok((await on('direct'))! > 5 * (await on('ring'))!);
   });
 
-  itLong('of an all-reduce that is too large for a sample: 50 µs per rank', async () =>
+  it('of an all-reduce that is too large for a sample: 50 µs per rank', async () =>
     close(
       await secondsOf('allreduce 1 MiB on torus(64, 32, 32, bandwidth: 1 GB/s) using bucket'),
       3e-4 + 65_536 * 5e-5,
-    ),
-  );
+    ));
 
   it('of an all-reduce whose number of chunks depends on the message: by chunks of 256 B', async () =>
     close(
@@ -90,7 +87,7 @@ describe('the estimated time of an experiment', () => {
       3e-4 + 2 * 3 * 1024 * (0.2e-6 + 1e-6),
     ));
 
-  itLong('of an all-reduce with packets: by its events, which are few if no transfers share links', async () => {
+  it('of an all-reduce with packets: by its events, which are few if no transfers share links', async () => {
     const inPackets = (size: string, algorithm: string, on = 'torus(2, 2') =>
       secondsOf(
         `allreduce ${size} on ${on}, bandwidth: 1 GB/s) using ${algorithm}\nfidelity packet(payload: 4 KiB)\nvary i = [1, 2]`,

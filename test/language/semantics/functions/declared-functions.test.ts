@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { expectIssues } from '../../marks.ts';
 import { reportsOfText } from './reports-of-text.ts';
 
@@ -203,7 +202,7 @@ describe('a recursive `fn`', () => {
     assert.match(failures[0].message, /in `down`: the recursion is too deep/);
   });
 
-  itLong('is left to the run if it is slow, where a column allows that', async () => {
+  it('is left to the run if it is slow, where a column allows that', async () => {
     await expectIssues(`
       ${FIBONACCI}
       let a = fib(60)

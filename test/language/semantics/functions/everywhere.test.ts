@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { allOverloads, type Overload, PLACES } from '../../../../language/semantics/functions/table.ts';
 import type { FunctionParam } from '../../../../runtime/api/function.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 import { reportsOfText } from './reports-of-text.ts';
 
 const PURE = allOverloads(builtinCatalog).filter(({ places }) => places.length === PLACES.length);
@@ -113,10 +112,10 @@ describe('a pure function has the same value in every place', () => {
     assert.equal(reports[0].expectations.filter(({ passed }) => passed).length, nClaims);
   };
 
-  itLong('for each function of the table', () => {
+  it('for each function of the table', () => {
     assert.ok(PURE.length > 45);
     return assertHolds(fileFor(PURE.map(callOf).map((call) => [call, call])), 2 * PURE.length + 2);
   });
 
-  itLong('for expressions with known values', () => assertHolds(fileFor(KNOWN), 2 * KNOWN.length + 2));
+  it('for expressions with known values', () => assertHolds(fileFor(KNOWN), 2 * KNOWN.length + 2));
 });

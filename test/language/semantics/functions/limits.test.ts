@@ -1,7 +1,6 @@
 /** The limits of recursion, statements and lists are the same in every place that calls a function. */
 
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { analyze } from '../../marks.ts';
 import { reportsOfText } from './reports-of-text.ts';
 
@@ -29,7 +28,7 @@ async function failedClaim(declarations: string, claim: string): Promise<string>
 }
 
 describe('the limits of a function', () => {
-  itLong('allow 1,000 levels in constants, bodies, columns and claims', async () => {
+  it('allow 1,000 levels in constants, bodies, columns and claims', async () => {
     const [{ rows }] = await reportsOfText(`${DEPTH}
       let before = depth(1000) + levels(1000)
       optimizer own { x = x - (depth(1000 + step) + levels(1000 + step)) / before * gradient }
@@ -42,7 +41,7 @@ describe('the limits of a function', () => {
     assert.match(await failedClaim(DEPTH, 'depth(1001 * steps) > 0'), /in `depth`: the recursion is too deep/);
   });
 
-  itLong('allow millions of statements in a column', async () => {
+  it('allow millions of statements in a column', async () => {
     const [{ rows }] = await reportsOfText(`
       fn total(k: count) {
         let found = 0
@@ -57,7 +56,7 @@ describe('the limits of a function', () => {
   });
 
   for (const [i, square] of SQUARES.entries()) {
-    itLong(`refuse a large matrix before the run (${i})`, async () => {
+    it(`refuse a large matrix before the run (${i})`, async () => {
       const { issues } = await analyze(`${square}\nlet small = square(500)\nlet large = square(50_000)`);
       assert.deepEqual(
         issues.map(({ code }) => code),
@@ -66,7 +65,7 @@ describe('the limits of a function', () => {
     });
   }
 
-  itLong('refuse a large matrix in a report', async () => {
+  it('refuse a large matrix in a report', async () => {
     assert.match(await failedClaim(SQUARES[0], 'square(50_000 * steps) > 0'), /in `square`: expected lists of at most/);
   });
 });

@@ -1,7 +1,6 @@
 /** Goals, claims and targets against the ranges and directions of their metrics. */
 import assert from 'node:assert/strict';
 import { runOf } from '../../../runtime/report/report-of.ts';
-import { itLong } from '../../../size.ts';
 import { analyze, expectIssues } from '../../marks.ts';
 
 const TRAIN = 'train softmaxRegression(iris) with sgd(0.1)';
@@ -122,7 +121,7 @@ describe('a goal, a claim or a target', () => {
                                 ^^ warning chart/same-value
       }`));
 
-  itLong('is not marked if a run can decide it', async () => {
+  it('is not marked if a run can decide it', async () => {
     for (const lines of SILENT) assert.deepEqual(await issuesOf(lines), [], lines);
   });
 
@@ -131,7 +130,7 @@ describe('a goal, a claim or a target', () => {
     assert.equal(issue.severity, 'info');
   });
 
-  itLong('is said to be met at the start exactly if the run takes no step', async () => {
+  it('is said to be met at the start exactly if the run takes no step', async () => {
     for (const problem of ['quadratic([1, 4])', 'softmaxRegression(iris)', 'logisticRegression(blobs)']) {
       for (const target of [0.69, 0.7, 1.09, 1.1, 2.49, 2.5]) {
         const line = `train ${problem} with sgd(0.01) until loss <= ${target} within 1 steps`;

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { createRecorder } from '../../../../runtime/training/loop/recorder.ts';
 import { inFolder } from '../../../cli/call-cli.ts';
-import { itLong } from '../../../size.ts';
 import { expectIssues } from '../../marks.ts';
 
 const FILE = (steps: string, every: number, more = ''): string => `experiment long {
@@ -49,7 +48,7 @@ describe('a trace', () => {
       }
     `));
 
-  itLong('fails a run that ends at a condition and has kept too many', () => {
+  it('fails a run that ends at a condition and has kept too many', () => {
     const recorder = createRecorder([], 2);
     const values = new Float64Array();
     for (let step = 0; step <= 4_000_000; step += 2) recorder.add(step, values);

@@ -1,6 +1,5 @@
 /** Each written part of a claim, column or chart must be able to affect it. `claim-readings.test.ts` runs the advice. */
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { applyFix, documentOf } from '../../editor/editor-harness.ts';
 import { expectFixed, expectIssues } from '../../marks.ts';
 
@@ -164,7 +163,7 @@ describe('a constant with the name of a metric', () => {
       ),
     ));
 
-  itLong('is renamed by a quick fix, except where the metric is meant', async () => {
+  it('is renamed by a quick fix, except where the metric is meant', async () => {
     const file = (name: string): string =>
       `let ${name} = 1000${training(
         `expect steps[lr: 0.01] <= 2 * steps[lr: 0.1]

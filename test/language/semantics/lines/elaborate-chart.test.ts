@@ -1,4 +1,3 @@
-import { itLong } from '../../../size.ts';
 import { expectIssues } from '../../marks.ts';
 
 const experiment = (lines: string) => `
@@ -81,7 +80,7 @@ describe('charts', () => {
       `),
     ));
 
-  itLong('accept references, bands and measurements', () =>
+  it('accept references, bands and measurements', () =>
     expectIssues(
       experiment(`
         chart line(x: size, y: time, band: std, reference: [timeLowerBound, 14 * 500 ns], xReference: 2 MiB)
@@ -108,8 +107,7 @@ describe('charts', () => {
         chart contour(x: size, y: alg, value: time, levels: 0)
                                                             ^ value/range \`levels\` of the chart must be at least 1
       `),
-    ),
-  );
+    ));
 
   it('can show particles, fields and traces only if a `measure` line stores them', () => {
     const training = (lines: string) => `

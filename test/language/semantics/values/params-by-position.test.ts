@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { signatureOf } from '../../../../language/docs/describe.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { inFolder } from '../../../cli/call-cli.ts';
-import { itLong } from '../../../size.ts';
 
 const fileWith = (call: string, lines = ''): string => `
 let busy = 1.5
@@ -23,7 +22,7 @@ async function errorsOf(text: string): Promise<string> {
 }
 
 describe('arguments without names', () => {
-  itLong('are accepted in both released orders of `transformer`', async () => {
+  it('are accepted in both released orders of `transformer`', async () => {
     const orders = [
       `${SIZES}, systolic(units: 16), fp16)`,
       `${SIZES}, systolic, fp16, 2, 1.5)`,

@@ -6,7 +6,6 @@ import { type BodyRuntime, compile, createSlots, slotOf } from '../../../../runt
 import { createInterpreter, type Frame } from '../../../../runtime/base/compiler/interpreter.ts';
 import { EvaluationError, evaluate, type Scope } from '../../../../runtime/base/expr/evaluate.ts';
 import { FUNCTIONS } from '../../../../runtime/base/expr/functions.ts';
-import { itLong } from '../../../size.ts';
 
 /** Variables of the expressions: two numbers, a condition, a list, and a list of lists. */
 interface Names {
@@ -158,7 +157,7 @@ function compiled(expr: Expr, names: Names): Result {
 }
 
 describe('compiled expressions', () => {
-  itLong('have the values and the errors of the interpreter', () => {
+  it('have the values and the errors of the interpreter', () => {
     const seen = { values: 0, errors: 0 };
     fc.assert(
       fc.property(anyExpression, namesOf, (expr, names) => {

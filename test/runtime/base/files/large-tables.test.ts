@@ -3,7 +3,6 @@ import { readAnyTable, readLargeTable, readTable } from '../../../../runtime/bas
 import { normalizedLines } from '../../../../runtime/base/files/table-layout.ts';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { samplesIn } from '../../../../runtime/plugins/datasets/from-csv/samples.ts';
-import { itLong } from '../../../size.ts';
 
 describe('rows that begin with `#`', () => {
   const firstColumn = (text: string) => readTable(text).columns[0].cells;
@@ -63,7 +62,7 @@ describe('the fast path for large tables', () => {
     }
   }
 
-  itLong('gives the table, the notes or the error of the general reader', () => {
+  it('gives the table, the notes or the error of the general reader', () => {
     const random = createStream(1, 0, 'tables');
     const pick = (items: readonly string[]): string => items[random.integer(items.length)];
     for (const [k, ending] of ENDINGS.entries()) {

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { FileError } from '../../../../runtime/base/files/file-error.ts';
 import { readJson, readJsonValues } from '../../../../runtime/base/files/read-json.ts';
-import { itLong } from '../../../size.ts';
 
 describe('readJson', () => {
   it('reads everything that JSON.parse reads', () => {
@@ -14,7 +13,7 @@ describe('readJson', () => {
     );
   });
 
-  itLong('rejects everything that JSON.parse rejects, except a comma after the last item', () => {
+  it('rejects everything that JSON.parse rejects, except a comma after the last item', () => {
     const text = fc.stringMatching(/^[[\]{},:"\\a10.eE+\- \n-]{0,12}$/);
     fc.assert(
       fc.property(

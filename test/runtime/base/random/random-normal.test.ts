@@ -4,7 +4,6 @@ import { fillNormal, TAIL_START } from '../../../../runtime/base/random/random-n
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { RandomWords } from '../../../../runtime/base/random/random-words.ts';
 import { layersOf } from '../../../../runtime/base/random/ziggurat-layers.ts';
-import { describeLong } from '../../../size.ts';
 import { normalCdf } from './normal-distribution.ts';
 
 function sample(n: number, seed: number): Float64Array {
@@ -78,7 +77,7 @@ describe('drawNormal', () => {
     });
   }
 
-  describeLong('forty million numbers', () => {
+  describe('forty million numbers', () => {
     const n = 40_000_000;
     const stream = createStream(5, 0, 'test');
     const buffer = new Float64Array(10_000);

@@ -1,7 +1,6 @@
 /** Methods without common steps, against a plain replay of the same arrivals and against the built-in kinds. */
 import assert from 'node:assert/strict';
 import { analyze, fullText } from '../../../language/marks.ts';
-import { itLong } from '../../../size.ts';
 import { assertNear, assertSameRun, assertSameWeights, type Trained, trainEach } from './run-file.ts';
 
 const BOWLS = `problem bowls {
@@ -62,7 +61,7 @@ describe('update rules of an asynchronous server', () => {
   const RINGMASTER = 'optimizer ringmaster(limit: count) { if staleness < limit { x = x - 0.1 * gradient } }';
   const ASYNCHRONOUS = team('barrier: asynchronous');
 
-  itLong('`staleness` lets Ringmaster drop old gradients, also inside of other optimizers', async () => {
+  it('`staleness` lets Ringmaster drop old gradients, also inside of other optimizers', async () => {
     const around = 'optimizer around(inner: optimizer) { x = inner(x, gradient) }';
     const rules = ['ringmaster(4)', 'around(ringmaster(4))', 'clipped(ringmaster(4), maxNorm: 100)'];
     const expected = replay(30, 1, (x, { sender, staleness, computedAt }) =>
@@ -71,7 +70,7 @@ describe('update rules of an asynchronous server', () => {
     for (const found of await train(`${RINGMASTER}\n${around}`, ASYNCHRONOUS, rules)) assertReplayed(found, expected);
   });
 
-  itLong('DC-ASGD is the same with `computedAt`, by layer, and with a list indexed by `sender`', async () => {
+  it('DC-ASGD is the same with `computedAt`, by layer, and with a list indexed by `sender`', async () => {
     const update = (given: string) => `x = x - 0.1 * (gradient + 0.5 * gradient ^ 2 * (x - ${given}))`;
     const declarations = `optimizer direct { ${update('computedAt')} }
       optimizer layered { for each layer { ${update('computedAt')} } }
@@ -89,7 +88,7 @@ describe('update rules of an asynchronous server', () => {
     }
   });
 
-  itLong('synchronous gradients are fresh, and delayed ones have the age of their delay', async () => {
+  it('synchronous gradients are fresh, and delayed ones have the age of their delay', async () => {
     const declarations = `optimizer aged(age: count) {
       state past = [x for k in 0 .. age]
       past[step mod (age + 1)] = x
@@ -107,7 +106,7 @@ describe('update rules of an asynchronous server', () => {
     }
   });
 
-  itLong('`measure` can read the origin of a gradient, also without changing the run', async () => {
+  it('`measure` can read the origin of a gradient, also without changing the run', async () => {
     const watched = `optimizer watched {
       x = x - 0.1 * gradient
       measure age = staleness

@@ -1,7 +1,6 @@
 /** Attacks with bodies, and aggregators on lists of vectors. */
 import assert from 'node:assert/strict';
 import { analyze, fullText } from '../../../language/marks.ts';
-import { itLong } from '../../../size.ts';
 import { assertNear, assertSameWeights, trainEach } from './run-file.ts';
 
 /** At the start, worker v has the gradient [-v, -v^2]. */
@@ -20,14 +19,14 @@ const run = (declarations: string, settings: string, rules: string[], steps = 1)
 describe('attacks with bodies', () => {
   const ATTACKED = 'corrupted: 25%, attack: rule';
 
-  itLong('mimic: corrupted workers copy an honest one', async () => {
+  it('mimic: corrupted workers copy an honest one', async () => {
     const [{ rows }] = await run('attack mimic(target: count = 7) { result = ofWorker(all, target) }', ATTACKED, [
       'mimic',
     ]);
     assertNear(rows[0][0], (7 + 7 + 2 + 3 + 4 + 5 + 6 + 7) / 8, 'the mean');
   });
 
-  itLong('equal the built-in attacks', async () => {
+  it('equal the built-in attacks', async () => {
     const declarations = 'attack flipped { result = -3 * v }\nattack opposed { result = -0.5 * mean(honest) }';
     const [flipped, bitFlip, opposed, innerProduct] = await run(
       declarations,

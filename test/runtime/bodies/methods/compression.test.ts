@@ -1,6 +1,6 @@
 /** A compressor in a body shortens the messages, or the checker and the result say why it does not. */
 import assert from 'node:assert/strict';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { assertNear, assertSameWeights, issuesOfTraining, trainEach } from './run-file.ts';
 
 const COMMON = `
@@ -35,7 +35,7 @@ describe('a compressed reply', () => {
     return runs.map(({ notes }) => /saves nothing/.test(notes.join()));
   }
 
-  itLong('takes the same time however it is written or nested', async () => {
+  it('takes the same time however it is written or nested', async () => {
     const nested = ['wrapped(short)', 'calling(short)', 'clipped(short, 1)', 'diloco(sgd(1), short, period: 1)'];
     assert.ok(!(await assertReplies(['primal', 'short', 'long', 'feedback', ...nested], SIGN_BYTES)).includes(true));
   });
@@ -156,7 +156,7 @@ describe('a method as its paper prints it', () => {
 });
 
 describe('the size of a compressed message', () => {
-  itLong('is noted if it saves nothing', async () => {
+  it('is noted if it saves nothing', async () => {
     const file = COMMON + optimizer('own(c: compressor)', 'x = x - 0.1 * average(c(gradientAt(x)))');
     const rules = ['topK(60%)', 'randomK(50%)', 'randomK(10%)', 'uncompressed'].flatMap((c) => [
       `own(${c})`,

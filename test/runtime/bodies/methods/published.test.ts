@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { argumentFor, headsOf } from '../../../../runtime/bodies/written-heads.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { assertNear, assertSameRun, assertSameWeights, trainEach } from './run-file.ts';
 
 const textOf = (kind: string): string => builtinCatalog.find('optimizer', kind)!.written!;
@@ -61,7 +61,7 @@ describe('published methods in the language', () => {
     });
   }
 
-  itLong('fail alike while they compress', async () => {
+  it('fail alike while they compress', async () => {
     const failing = 'workers(5, computeTime: 10 ms, gradient: 1 GB, timeToFailure: 50 ms, restart: 20 ms';
     const compressing = ', compressor: topK(30%), compressionTime: 8 ms';
     for (const [kind, args, more, using = 'using ring'] of [
@@ -97,7 +97,7 @@ describe('published methods in the language', () => {
     assertSameWeights(written, builtIn);
   });
 
-  itLong('svgd, with a worker for each particle', async () => {
+  it('svgd, with a worker for each particle', async () => {
     const line = (across: string): string => `train gaussianMixture with rule ${across} for 20 steps`;
     const groups = ['trivial', 'cyclic(2)', 'cyclic(4)'];
     const rules = (call: string): string[] => groups.map((group) => `${call}, bandwidth: 0.8, group: ${group})`);
@@ -118,7 +118,7 @@ describe('published methods in the language', () => {
     }
   });
 
-  itLong('optimizedFeatures, in one and two dimensions', async () => {
+  it('optimizedFeatures, in one and two dimensions', async () => {
     for (const task of ['16, flips: 0.1, unlabelled: 30', '4, dims: 2, period: 4, kernel: gauss, gamma: 1, batch: 3']) {
       const line = `train randomFeatures(${task}) with rule across workers(2) for 30 steps`;
       const [builtIn, written] = await both('optimizedFeatures', '20, epsilon: 0.01, regularization: 0.02', line);
@@ -126,7 +126,7 @@ describe('published methods in the language', () => {
     }
   });
 
-  itLong('manifoldNetwork, when the rounds have converged', async () => {
+  it('manifoldNetwork, when the rounds have converged', async () => {
     const data = 'blobs(samples: 40, features: 5, classes: 3, separation: 1)';
     const args = 'regularization: 0.1, active: 0.8, rounds: 600';
     const line = `train deepNetwork(6, 4, data: ${data}) with rule for 1 steps`;

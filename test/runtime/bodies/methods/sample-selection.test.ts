@@ -1,7 +1,7 @@
 /** Methods that choose their samples, against NumPy, scikit-learn and counts by hand. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { assertNear, assertSameWeights, issuesOfTraining, trainEach } from './run-file.ts';
 
 const REFERENCE: { weights: Record<string, number[]>; minima: Record<string, number> } = JSON.parse(
@@ -55,7 +55,7 @@ describe('the methods of the example on variance reduction', () => {
     });
   }
 
-  itLong('reach the minimum of the Lasso that scikit-learn finds', async () => {
+  it('reach the minimum of the Lasso that scikit-learn finds', async () => {
     for (const steps of [1, 2000]) {
       const line = `train leastSquares(${DATA}, l1: rule) with ista(0.2) for ${steps} steps\nlet read = suboptimality + gradientNorm`;
       const runs = await trainEach(METHODS, line, Object.keys(REFERENCE.minima));
@@ -99,7 +99,7 @@ describe('`batch` and `samples` of `gradientAt` and `lossAt`', () => {
     });
   }
 
-  itLong('repeat a batch within a step, and reshuffle so that each epoch has each sample once', async () => {
+  it('repeat a batch within a step, and reshuffle so that each epoch has each sample once', async () => {
     const body = `let g = gradientAt(0 * x)
       let full = gradientAt(0 * x, batch: 0)
       x = x + g - full + abs(gradientAt(0 * x) - g)

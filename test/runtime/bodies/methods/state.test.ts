@@ -1,6 +1,5 @@
 /** Components keep their state when their arguments change, and states that the text does not show get a warning. */
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { assertNear, assertSameWeights, type Trained, trainEach } from './run-file.ts';
 
 const PARTS = `
@@ -38,7 +37,7 @@ async function assertNotes(expected: Readonly<Record<string, RegExp | undefined>
 }
 
 describe('a component whose argument changes', () => {
-  itLong('keeps its centre, also inside a wrapper', async () => {
+  it('keeps its centre, also inside a wrapper', async () => {
     const rules = [
       'centeredClipping(r)',
       'clipping(r)',
@@ -51,7 +50,7 @@ describe('a component whose argument changes', () => {
     for (const { metrics } of await trained(bodies, '', 'quadratic([10])')) assertNear(metrics.loss, 5 * x * x, 'loss');
   });
 
-  itLong('keeps its momentum', async () => {
+  it('keeps its momentum', async () => {
     const [byHand, ...others] = await trained([
       'state m = 0  m = 0.5 * m + average(gradientAt(x))  x = x - 0.1 / (step + 1) * m',
       'x = momentum(0.1 / (step + 1), 0.5)(x, average(gradientAt(x)))',
@@ -60,7 +59,7 @@ describe('a component whose argument changes', () => {
     for (const run of others) assertSameWeights(run, byHand);
   });
 
-  itLong('keeps its state while the call uses another kind', async () => {
+  it('keeps its state while the call uses another kind', async () => {
     const [oneCall, twoCalls] = await trained([
       'let rule = if step == 2 then median else clipping(0.3)  x = x - 0.1 * rule(gather(gradientAt(x)))',
       'let all = gather(gradientAt(x))  if step == 2 { x = x - 0.1 * median(all, over: workers) } else { x = x - 0.1 * clipping(0.3)(all) }',
@@ -68,7 +67,7 @@ describe('a component whose argument changes', () => {
     assertSameWeights(oneCall, twoCalls);
   });
 
-  itLong('warns if its state cannot follow', () =>
+  it('warns if its state cannot follow', () =>
     assertNotes(
       {
         'for each layer { x = x - average(powerSgd(1 + step div 3)(x + worker)) }': /`powerSgd` cannot keep its state/,
@@ -76,14 +75,13 @@ describe('a component whose argument changes', () => {
       },
       '',
       'softmaxRegression(digits, batch: 1)',
-    ),
-  );
+    ));
 });
 
 describe('a hidden state', () => {
   const gradient = 'gradientAt(x, fresh: true)';
 
-  itLong('has a warning if a loop feeds a result back, and none in a loop over blocks', () =>
+  it('has a warning if a loop feeds a result back, and none in a loop over blocks', () =>
     assertNotes({
       [`for k in 1 .. 2 { x = inner(x, ${gradient}) }  x = average(x)`]:
         /`momentum` has a separate state in each iteration/,
@@ -96,10 +94,9 @@ describe('a hidden state', () => {
         undefined,
       'let g = average(gradientAt(x))  let top = largest(g, 50%)  for b in 0 .. 1 { let mask = if b == 0 then top else 1 - top  x = inner(x, mask * g) }':
         undefined,
-    }),
-  );
+    }));
 
-  itLong('has a warning if a schedule advances once for a whole loop', () =>
+  it('has a warning if a schedule advances once for a whole loop', () =>
     assertNotes({
       [`for k in 0 ..< 2 { x = sgd(0.1, schedule: cosine(steps: 12))(x, ${gradient}) }  x = average(x)`]:
         /`step` of `sgd`.*once for the whole loop/,
@@ -107,10 +104,9 @@ describe('a hidden state', () => {
       [`for k in 0 ..< 2 { x = sgd(0.1 * cosine(steps: 12)(2 * step + k))(x, ${gradient}) }  x = average(x)`]:
         undefined,
       'let g = average(gradientAt(x))  for each layer { x = decayed(0.1)(x, g) }': undefined,
-    }),
-  );
+    }));
 
-  itLong('of the workers has a warning too', () =>
+  it('of the workers has a warning too', () =>
     assertNotes(
       {
         [`for k in 1 .. 2 { x = x - 0.1 * average(${gradient}) }`]:
@@ -122,19 +118,17 @@ describe('a hidden state', () => {
         'x = x - 0.1 * average(gradientAt(x))': undefined,
       },
       ', aggregator: centeredClipping(1)',
-    ),
-  );
+    ));
 
-  itLong('has a warning if one optimizer updates the same weights in two places', () =>
+  it('has a warning if one optimizer updates the same weights in two places', () =>
     assertNotes({
       'let g = gradientAt(x)  if step < 3 { x = inner(x, average(g)) } else { x = inner(x, g) }':
         /separate state in `x = inner\(x, average\(g\)\)` and in/,
       'let g = gradientAt(x)  if worker == 0 { x = inner(x, 2 * g) } else { x = inner(x, g) }  x = average(x)':
         undefined,
-    }),
-  );
+    }));
 
-  itLong('has a warning if the `step` of a compressor lags behind', () =>
+  it('has a warning if the `step` of a compressor lags behind', () =>
     assertNotes(
       {
         'x = x - 0.1 * gradientAt(x)  if step mod 2 == 1 { x = average(x) }':
@@ -142,6 +136,5 @@ describe('a hidden state', () => {
         'x = x - 0.1 * average(gradientAt(x))': undefined,
       },
       ', compressor: warmUp',
-    ),
-  );
+    ));
 });

@@ -1,6 +1,5 @@
 /** Overlap, groups, masks, deadlines, push, downloads and compressed replies, against times worked out by hand. */
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { assertNear, assertSameWeights, trainEach } from './run-file.ts';
 
 const PARTS = `compressor oneBit { result = sign(v)  bits = dimension }
@@ -75,7 +74,7 @@ describe('options of `average`', () => {
     assert.equal((await run('x = average(zeros() + worker, group: worker mod 2)', { on })).cost[0], 64);
   });
 
-  itLong('groups cannot borrow the NICs of other groups, whatever algorithm is chosen', async () => {
+  it('groups cannot borrow the NICs of other groups, whatever algorithm is chosen', async () => {
     for (const algorithm of ['ring', 'nccl']) {
       const body = 'x = average(zeros() + worker, group: worker mod 8)';
       const [ms] = (await run(body, { on: `h100(2) using ${algorithm}`, n: 16 })).cost;

@@ -1,6 +1,6 @@
 /** The loss of a batch, and words for orders, eigenvectors and conditions, against what is known of them. */
 import assert from 'node:assert/strict';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { assertNear, assertSameWeights, trainEach } from './run-file.ts';
 
 /** The iterate after one step of a body, on a problem of three weights. */
@@ -100,7 +100,7 @@ describe('words of methods', () => {
     });
   }
 
-  itLong('draws all orders equally often, the same for all workers', async () => {
+  it('draws all orders equally often, the same for all workers', async () => {
     const [found] = await iterateOf(
       'x = average(mean([permutation(3, shared: true) == worker for k in 1 .. 900]))\n' +
         'x = x + abs(mean([permutation(3) for k in 1 .. 900]) - 1) + (norm(3 * x - 1) > 1e-9)',

@@ -13,7 +13,7 @@ import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { withLineOfFault } from '../../../../runtime/report/notes/body-faults.ts';
 import { analyze, fullText } from '../../../language/marks.ts';
-import { cases, itLong } from '../../../size.ts';
+import { cases } from '../../../size.ts';
 
 const SETUP = `topology pod = torus(4, bandwidth: 1 GB/s, latency: 5 µs)
 workers team = workers(4, computeTime: 50 ms, gradient: 100 MB)
@@ -143,7 +143,7 @@ optimizer mine { let half = 0.5  x = half * (x + partner(x)) - 0.1 * gradient  m
   ];
   const MOVES: readonly Move[] = ['next', 'stepIn', 'stepOut', 'stepBack', 'reverseContinue'];
 
-  itLong('changes no result of a random body, and neither does the debugger', async () => {
+  it('changes no result of a random body, and neither does the debugger', async () => {
     const lines = fc.array(fc.tuple(fc.constantFrom(...STATEMENTS), fc.constantFrom(...MEASURED)), {
       minLength: 1,
       maxLength: 5,

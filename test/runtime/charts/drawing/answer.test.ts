@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { ChartModel, ChartPoint, SeriesChartModel } from '../../../../runtime/api/report.ts';
 import { answerOf } from '../../../../runtime/charts/drawing/answer.ts';
-import { itLong } from '../../../size.ts';
 
 const axis = (label: string, unit = '') => ({ label, unit, scale: 'linear' as const });
 const MIB = 2 ** 20;
@@ -142,7 +141,7 @@ describe('sentences about random tables with ties', () => {
   const namesIn = (text: string): string[] => text.match(/(?<=`)\w(?=`)/g) ?? [];
   const numbersIn = (text: string, pattern = /\d+(?:\.\d+)?/g): number[] => (text.match(pattern) ?? []).map(Number);
 
-  itLong('count wins and ties, and give ranges, as the table does', () =>
+  it('count wins and ties, and give ranges, as the table does', () =>
     fc.assert(
       fc.property(tables, metrics, fc.boolean(), (table, { y, sign }, isNamed) => {
         const text = answerOf(chart('line', [axis('n'), y], isNamed ? [...'pqrs'] : xs, table));
@@ -182,8 +181,7 @@ describe('sentences about random tables with ties', () => {
         assert.deepEqual(numbersIn(tied), places.length > 1 ? [places.length, xs.length] : places);
       }),
       { numRuns: 500 },
-    ),
-  );
+    ));
 
   it('name a curve only if it is strictly first or best', () =>
     fc.assert(

@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import type { Network } from '../../../../runtime/api/network.ts';
 import { bisectionBounds, bisectionOf } from '../../../../runtime/collectives/bounds/bisection/bisection.ts';
 import { buildNetwork } from '../../../../runtime/networks/build/network-builder.ts';
-import { itLong } from '../../../size.ts';
 import { topology } from '../../plugins/topologies/topology.ts';
 
 /** Tries every side for every vertex. */
@@ -47,7 +46,7 @@ describe('the bisection bandwidth', () => {
     assert.deepEqual(bisectionOf(network), { lower: 16, upper: 16 });
   });
 
-  itLong('equals brute force, and lies between its bounds, on uneven networks with switches and one-way links', () => {
+  it('equals brute force, and lies between its bounds, on uneven networks with switches and one-way links', () => {
     const speed = fc.integer({ min: 1, max: 5 });
     const extra = fc.array(fc.tuple(fc.nat(99), fc.nat(99), speed, fc.boolean()), { maxLength: 14 });
     fc.assert(

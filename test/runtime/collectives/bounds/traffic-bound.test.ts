@@ -7,7 +7,7 @@ import { simulateFlow } from '../../../../runtime/engines/flow/simulate-flow.ts'
 import { writeSchedule } from '../../../../runtime/engines/written-schedule.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { hasDefaults, withDefaults } from '../../../../runtime/sdk/testing/with-defaults.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { topology } from '../../plugins/topologies/topology.ts';
 
 const SIZE = 2 ** 30;
@@ -27,7 +27,7 @@ describe('the bound from the traffic of a schedule', () => {
     assert(isNear(trafficBound(network, algorithm('direct').build(network, {})), 8 / 8e10));
   });
 
-  itLong('leaves the counts of the schedule, unless it has stopped early', () => {
+  it('leaves the counts of the schedule, unless it has stopped early', () => {
     const network = topology('switched', { nodes: 2, bandwidth: 1e10 });
     for (const [perStep, expected] of [
       [5, 3],

@@ -13,7 +13,7 @@ import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { acceptedNetworks } from '../../../../runtime/sdk/testing/algorithm-rules.ts';
 import { allTransfers } from '../../../../runtime/sdk/testing/reference-executor.ts';
 import { smallNetworks } from '../../../../runtime/sdk/testing/small-values.ts';
-import { cases, itLong, sample } from '../../../size.ts';
+import { cases, sample } from '../../../size.ts';
 import { buildTopology } from '../schedule/built.ts';
 
 const written = (schedule: Schedule): string => {
@@ -124,7 +124,7 @@ describe('XML of MSCCL', () => {
     assert.equal(after, before);
   });
 
-  itLong('divides thread blocks with more than 64 steps, or reports why it cannot', () => {
+  it('divides thread blocks with more than 64 steps, or reports why it cannot', () => {
     const ring = builtinCatalog.find('algorithm', 'ring')!;
     const on = (nodes: number) => {
       const network = builtinCatalog
@@ -139,7 +139,7 @@ describe('XML of MSCCL', () => {
     assert.deepEqual(writeMsccl(on(1), ''), { refusal: 'a single rank sends nothing' });
   });
 
-  itLong('spreads the connections of a rank over channels of at most 32, for messages of any size', () => {
+  it('spreads the connections of a rank over channels of at most 32, for messages of any size', () => {
     const network = builtinCatalog
       .find('topology', 'switched')!
       .build({ nodes: 40, bandwidth: 1e9, latency: 0, interfaces: 0 } as never);

@@ -12,7 +12,6 @@ import { proveExchange } from '../../../../runtime/collectives/proof/prove-excha
 import { partOf } from '../../../../runtime/collectives/schedule/collective-schedule.ts';
 import { simulateAnalytic } from '../../../../runtime/engines/analytic.ts';
 import { bruckExchange, directExchange, nodeExchange } from '../../../../runtime/plugins/algorithms/shared/exchange.ts';
-import { itLong } from '../../../size.ts';
 import { anyCase, buildTopology } from '../schedule/built.ts';
 
 const HALVES = ['allGather', 'reduceScatter', 'broadcast', 'reduce'] as const;
@@ -44,34 +43,31 @@ const isNoFaster = (network: Network, schedule: Schedule, collective: Collective
 };
 
 describe('halves of an all-reduce', () => {
-  itLong(
-    'are proved on any network, are incorrect without one of their transfers, and are not faster than their bound',
-    () => {
-      let nProved = 0;
-      fc.assert(
-        fc.property(anyCase, fc.constantFrom(...HALVES), fc.nat(), ({ network, schedule }, collective, nth) => {
-          const half = partOf(schedule, collective, 'algorithm');
-          if ('code' in half) return;
-          nProved++;
-          assert.equal(runToEnd(proofInSlices(half.schedule, network, half.holders)), undefined);
-          isNoFaster(network, half.schedule, collective);
-          let [nTransfers, nMoves] = [0, 0];
-          const count = (_chunk: number, _src: number, _dst: number, nChunks = 1) => {
-            nTransfers++;
-            nMoves += nChunks;
-          };
-          for (let step = 0; step < half.schedule.nSteps; step++)
-            half.schedule.emit(step, { reduce: count, copy: count });
-          // Every chunk must be sent n - 1 times; in that case, every transfer is necessary.
-          if (nTransfers === 0 || nMoves > (schedule.nRanks - 1) * schedule.nChunks) return;
-          const broken = without(half.schedule, nth % nTransfers);
-          assert.ok(runToEnd(proofInSlices(broken, network, half.holders)), `without transfer ${nth % nTransfers}`);
-        }),
-        { numRuns: 150 },
-      );
-      assert.ok(nProved > 75, `${nProved} have halves`);
-    },
-  );
+  it('are proved on any network, are incorrect without one of their transfers, and are not faster than their bound', () => {
+    let nProved = 0;
+    fc.assert(
+      fc.property(anyCase, fc.constantFrom(...HALVES), fc.nat(), ({ network, schedule }, collective, nth) => {
+        const half = partOf(schedule, collective, 'algorithm');
+        if ('code' in half) return;
+        nProved++;
+        assert.equal(runToEnd(proofInSlices(half.schedule, network, half.holders)), undefined);
+        isNoFaster(network, half.schedule, collective);
+        let [nTransfers, nMoves] = [0, 0];
+        const count = (_chunk: number, _src: number, _dst: number, nChunks = 1) => {
+          nTransfers++;
+          nMoves += nChunks;
+        };
+        for (let step = 0; step < half.schedule.nSteps; step++)
+          half.schedule.emit(step, { reduce: count, copy: count });
+        // Every chunk must be sent n - 1 times; in that case, every transfer is necessary.
+        if (nTransfers === 0 || nMoves > (schedule.nRanks - 1) * schedule.nChunks) return;
+        const broken = without(half.schedule, nth % nTransfers);
+        assert.ok(runToEnd(proofInSlices(broken, network, half.holders)), `without transfer ${nth % nTransfers}`);
+      }),
+      { numRuns: 150 },
+    );
+    assert.ok(nProved > 75, `${nProved} have halves`);
+  });
 });
 
 describe('all-to-all', () => {

@@ -10,7 +10,6 @@ import { chunkTrees } from '../../../../runtime/collectives/proof/chunk-trees.ts
 import { proveAllReduce } from '../../../../runtime/collectives/proof/prove.ts';
 import type { ScheduleFault } from '../../../../runtime/collectives/proof/schedule-fault.ts';
 import { writeOut } from '../../../../runtime/collectives/schedule/write-out.ts';
-import { itLong } from '../../../size.ts';
 import { anyCase, buildTopology } from '../schedule/built.ts';
 import { type Row, rowsOf, scheduleOf } from '../schedule/schedule-of.ts';
 
@@ -146,7 +145,7 @@ function timesAt(size: Size, steps: Steps, { contributor = 0, chunk = 0 }: Sched
 }
 
 describe('the proof of schedules with random changes', () => {
-  itLong('accepts those with correct sums, rejects the others, and names a transfer that causes the error', () => {
+  it('accepts those with correct sums, rejects the others, and names a transfer that causes the error', () => {
     const seen = {
       right: 0,
       wrong: 0,

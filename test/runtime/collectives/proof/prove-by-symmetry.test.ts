@@ -13,7 +13,6 @@ import { createChunkTranslation } from '../../../../runtime/collectives/schedule
 import { translated } from '../../../../runtime/networks/build/torus-steps.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { hasDefaults } from '../../../../runtime/sdk/testing/with-defaults.ts';
-import { itLong } from '../../../size.ts';
 import { withDefaults } from '../../plugins/with-defaults.ts';
 import { buildAlgorithm, buildTopology } from '../schedule/built.ts';
 import { type Row, rowsOf, scheduleOf } from '../schedule/schedule-of.ts';
@@ -145,7 +144,7 @@ describe('the proof from one rank', () => {
     }
   });
 
-  itLong('accepts no schedule that the complete proof rejects', () => {
+  it('accepts no schedule that the complete proof rejects', () => {
     const seen = { proved: 0, refused: 0, leftToTheWhole: 0 };
     fc.assert(
       fc.property(changed, ({ schedule }) => {

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { proveAllReduce } from '../../../../runtime/collectives/proof/prove.ts';
-import { itLong } from '../../../size.ts';
 import { anyCase, buildAlgorithm, buildTopology } from '../schedule/built.ts';
 import { type Row, rowsOf, scheduleOf } from '../schedule/schedule-of.ts';
 
@@ -257,7 +256,7 @@ describe('proveAllReduce', () => {
     );
   });
 
-  itLong('agrees with counting every contribution if single transfers are changed', () => {
+  it('agrees with counting every contribution if single transfers are changed', () => {
     const ring = buildTopology('torus', { dims: [2, 4], bandwidth: 1e9 });
     const originals = ['ring', 'ring2d', 'halvingDoubling', 'multitree'].map((name) => buildAlgorithm(name, ring));
     const mutation = fc.record({

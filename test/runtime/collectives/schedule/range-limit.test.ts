@@ -3,7 +3,6 @@ import type { Schedule } from '../../../../runtime/api/schedule.ts';
 import { runToEnd } from '../../../../runtime/base/numbers/run-to-end.ts';
 import { proofInSlices } from '../../../../runtime/collectives/proof/prove.ts';
 import { expectIssues } from '../../../language/marks.ts';
-import { itLong } from '../../../size.ts';
 import { timeOfLine } from '../../operations/collective/timed-text.ts';
 
 describe('schedules with more chunks than the limit', () => {
@@ -33,12 +32,12 @@ describe('schedules with more chunks than the limit', () => {
     assert.match(faultOf(broadcast(n - 1))?.message ?? '', /chunk 5999 of rank 5999/);
   });
 
-  itLong('give Swing on 64 x 64 the latency of its closed form', async () => {
+  it('give Swing on 64 x 64 the latency of its closed form', async () => {
     const time = await timeOfLine('allreduce 1 B on torus(64, 64, bandwidth: 1 TB/s, latency: 1 us) using swing');
     assert(Math.abs(time / (2 * 2 * (1 + 1 + 3 + 5 + 11 + 21) * 1e-6) - 1) < 1e-4, `${time}`);
   });
 
-  itLong('are reported by the checker if the network or the engine cannot use their symmetry', () =>
+  it('are reported by the checker if the network or the engine cannot use their symmetry', () =>
     expectIssues(`
       topology star {
         node acc[10_000]
@@ -55,6 +54,5 @@ describe('schedules with more chunks than the limit', () => {
                                                               ^^^^ warning algorithm/beyond-limit
         fidelity flow
       }
-    `),
-  );
+    `));
 });

@@ -4,7 +4,6 @@ import type { Capacities, CapacityLink } from '../../../../runtime/collectives/t
 import { reversed } from '../../../../runtime/collectives/trees/capacities.ts';
 import { findTrees } from '../../../../runtime/collectives/trees/find-trees.ts';
 import { optimalRate } from '../../../../runtime/collectives/trees/gather-rate.ts';
-import { itLong } from '../../../size.ts';
 import { throughputOf } from './check-trees.ts';
 import { a100, cabled, mi250 } from './clusters.ts';
 
@@ -21,7 +20,7 @@ describe('findTrees', () => {
     });
   }
 
-  itLong('reaches the smallest cut of random networks whose cables are equal in both directions', () => {
+  it('reaches the smallest cut of random networks whose cables are equal in both directions', () => {
     fc.assert(
       fc.property(randomNetwork(false), (network) => {
         const packing = findTrees(network, 16);
@@ -35,7 +34,7 @@ describe('findTrees', () => {
     );
   });
 
-  itLong('finds trees where directions differ, also towards the root', () => {
+  it('finds trees where directions differ, also towards the root', () => {
     fc.assert(
       fc.property(randomNetwork(true), (network) => {
         for (const each of [network, reversed(network)]) {

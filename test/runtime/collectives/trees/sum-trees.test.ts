@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Capacities } from '../../../../runtime/collectives/trees/capacities.ts';
 import { findTrees, hasSeparateRoutes } from '../../../../runtime/collectives/trees/find-trees.ts';
 import { sumTrees } from '../../../../runtime/collectives/trees/sum-trees.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { cabled, mi250 } from './clusters.ts';
 
 /** The rate of an all-reduce in the unit of the cables. Fails unless every tree reaches all ranks once, in order. */
@@ -40,12 +40,12 @@ describe('undirected trees through switches', () => {
     assert(rate > 0.99 * most && rate <= most * (1 + 1e-9), `found ${rate}`);
   });
 
-  itLong('reach on two nodes of MI250 half the published rate of an all-gather', () => {
+  it('reach on two nodes of MI250 half the published rate of an all-gather', () => {
     const rate = rateOf(mi250(2));
     assert(rate > (0.99 * 354.13) / 2 && rate < 354.14 / 2, `found ${rate}`);
   });
 
-  itLong('give every port of the switch between nodes of MI250 one partner', () => {
+  it('give every port of the switch between nodes of MI250 one partner', () => {
     for (const nNodes of sample([2, 3], 2)) assert(hasSeparateRoutes(findTrees(mi250(nNodes), 16)), `${nNodes} nodes`);
   });
 });

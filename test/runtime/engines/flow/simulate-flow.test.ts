@@ -5,7 +5,6 @@ import { timeLowerBound } from '../../../../runtime/collectives/bounds/lower-bou
 import { simulateAnalytic } from '../../../../runtime/engines/analytic.ts';
 import { type FlowOptions, simulateFlow } from '../../../../runtime/engines/flow/simulate-flow.ts';
 import { writeSchedule } from '../../../../runtime/engines/written-schedule.ts';
-import { itLong } from '../../../size.ts';
 import { anyCase, buildAlgorithm, buildTopology } from '../../collectives/schedule/built.ts';
 import { type Row, scheduleOf } from '../../collectives/schedule/schedule-of.ts';
 import { line } from '../line.ts';
@@ -162,7 +161,7 @@ describe('any all-reduce as flows', () => {
   const size = fc.constantFrom(0, 1, 1000, 32 * 1024, 64 * 1024 ** 2);
   const calls = fc.constantFrom('free', 'blocking' as const);
 
-  itLong('is not faster than the bound, and links are busy for as long as in the analytic engine', () => {
+  it('is not faster than the bound, and links are busy for as long as in the analytic engine', () => {
     fc.assert(
       fc.property(anyCase, size, calls, ({ network, schedule }, bytes, how) => {
         const written = writeSchedule(network, schedule);

@@ -9,7 +9,7 @@ import type { PacketOptions } from '../../../../runtime/engines/packet/options.t
 import type { Optimizations } from '../../../../runtime/engines/packet/packet-carrier.ts';
 import { simulatePacket } from '../../../../runtime/engines/packet/simulate-packet.ts';
 import { writeSchedule } from '../../../../runtime/engines/written-schedule.ts';
-import { cases, itLong, sample } from '../../../size.ts';
+import { cases, sample } from '../../../size.ts';
 import { anyCase, type Case } from '../../collectives/schedule/built.ts';
 import { ANY_OPTIONS } from './any-options.ts';
 import { type AuthorsRow, authorsRows, runRow } from './authors-rows.ts';
@@ -31,7 +31,7 @@ function run({ network, schedule }: Case, size: number, options: Partial<PacketO
 const packets = (row: AuthorsRow, trains: boolean) => runRow(row, { sharing: 'packet' }, { trains });
 
 describe('trains of packets', () => {
-  itLong('give the same result, to the last bit', () => {
+  it('give the same result, to the last bit', () => {
     fc.assert(
       fc.property(anyCase, fc.integer({ min: 0, max: 6000 }), anyOptions, (any, size, options) => {
         assert.deepEqual(run(any, size, options, {}), run(any, size, options, { trains: false }));

@@ -10,7 +10,6 @@ import { createPointStore } from '../../../../runtime/host/cache/point-store.ts'
 import type { StoreRequest } from '../../../../runtime/host/cache/store-request.ts';
 import { expand } from '../../../../runtime/operations/expand.ts';
 import type { PointResult } from '../../../../runtime/operations/point-result.ts';
-import { itLong } from '../../../size.ts';
 import { allReduce, experiment, name, numbersAxis, ringTopology } from '../../operations/sample-experiment.ts';
 
 const SPECS: readonly RunSpec[] = expand(
@@ -109,7 +108,7 @@ describe('the store of finished points', () => {
     assert.deepEqual(tried(SPECS), { results: [other, ...SPECS.slice(1).map(resultOf)], nComputed: 0 });
   });
 
-  itLong('loses at most one point when it is truncated at any byte', () => {
+  it('loses at most one point when it is truncated at any byte', () => {
     // End of the entry of each point.
     const ends = SPECS.map((_, k) => {
       tried(SPECS.slice(0, k + 1));

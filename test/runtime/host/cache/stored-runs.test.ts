@@ -13,7 +13,6 @@ import { placesIn } from '../../../../runtime/host/cache/entry.ts';
 import { storedFiles } from '../../../../runtime/host/cache/evict.ts';
 import type { RunRequest } from '../../../../runtime/host/process/run-request.ts';
 import { bundle } from '../../../bundles.ts';
-import { itLong } from '../../../size.ts';
 import { descent, name, numbersAxis, train, trained } from '../../operations/sample-experiment.ts';
 
 const RUNNER = bundle('runner.cjs');
@@ -62,21 +61,21 @@ describe('runs that store their points', () => {
   });
   afterEach(() => rm(folder, { recursive: true, force: true }));
 
-  itLong('print the same bytes for computed and stored points, with one worker or several', async () => {
+  it('print the same bytes for computed and stored points, with one worker or several', async () => {
     const subject = sweep(VALUES.slice(0, 8));
     const expected = await run(subject, { store: null });
     for (const jobs of [1, 2, 1]) assert.equal(await run(subject, { jobs }), expected);
     assert.equal(nStored(), 24);
   });
 
-  itLong('compute only new values', async () => {
+  it('compute only new values', async () => {
     await run(sweep(VALUES.slice(0, 6)));
     const more = sweep([0.005, ...VALUES.slice(0, 8)]);
     assert.equal(await run(more), await run(more, { store: null }));
     assert.equal(nStored(), 27);
   });
 
-  itLong('continue after they were killed at any time', async () => {
+  it('continue after they were killed at any time', async () => {
     const subject = sweep(VALUES);
     const expected = await run(subject, { store: null });
     const moments = fc.array(fc.integer({ min: 1, max: expected.length }), { minLength: 3, maxLength: 3 });
@@ -91,7 +90,7 @@ describe('runs that store their points', () => {
     );
   });
 
-  itLong('continue if the disk is full, and later from where they stopped', async function () {
+  it('continue if the disk is full, and later from where they stopped', async function () {
     if (process.platform === 'win32') this.skip();
     const subject = sweep(VALUES);
     const expected = await run(subject, { store: null });

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { Worker } from 'node:worker_threads';
 import { createBlockingCalls } from '../../../../runtime/host/plugins/blocking-calls.ts';
 import { HANG_LIMIT } from '../../../hang-limit.ts';
-import { itLong } from '../../../size.ts';
 
 describe('blocking calls', () => {
   /** Runs `script` in a thread for each call, with `call`, `answer(call, text)` and `wake()`. */
@@ -19,7 +18,7 @@ describe('blocking calls', () => {
     return { call, end: () => worker.terminate() };
   };
 
-  itLong('wait on when they are woken without an answer', async () => {
+  it('wait on when they are woken without an answer', async () => {
     const { call, end } = callsOf('wake(); setTimeout(wake, 20); setTimeout(() => answer(call, `answer ${call}`), 60)');
     assert.equal(call(HANG_LIMIT), 'answer 0');
     assert.equal(call(HANG_LIMIT), 'answer 1');

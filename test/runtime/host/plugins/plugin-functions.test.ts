@@ -6,7 +6,6 @@ import { defineFunction } from '../../../../runtime/api/function.ts';
 import { checkPlugin } from '../../../../runtime/sdk/validation/check-plugin.ts';
 import { guardedFunction } from '../../../../runtime/sdk/validation/guard.ts';
 import { inFolder } from '../../../cli/call-cli.ts';
-import { itLong } from '../../../size.ts';
 
 const pluginWith = (factor: number): string => `
 import { defineFunction, definePlugin } from 'syncline/plugin';
@@ -28,7 +27,7 @@ experiment e {
 }`;
 
 describe('the function of a plugin', () => {
-  itLong('works in constants, bodies and columns, and a change of its code changes the results', () =>
+  it('works in constants, bodies and columns, and a change of its code changes the results', () =>
     inFolder({ 'plugin.js': pluginWith(2), 'a.syncline': USES }, async ({ path: folder, call }) => {
       const columns = async (): Promise<unknown> => {
         const { stdout, stderr } = await call(['run', '--plugin', './plugin.js', 'a.syncline', '--format', 'json']);
@@ -38,10 +37,9 @@ describe('the function of a plugin', () => {
       assert.deepEqual(await columns(), [12, 1.5]);
       writeFileSync(path.join(folder, 'plugin.js'), pluginWith(4));
       assert.deepEqual(await columns(), [24, 1.25]);
-    }),
-  );
+    }));
 
-  itLong('is checked', () => {
+  it('is checked', () => {
     const text = 'let a = scaled(1 s)\nlet b = failing(1)\nlet c = promising(1)';
     return inFolder({ 'plugin.js': pluginWith(2), 'a.syncline': text }, async ({ call }) => {
       const { code, stdout } = await call(['check', '--plugin', './plugin.js', 'a.syncline']);

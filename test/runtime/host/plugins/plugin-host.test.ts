@@ -10,7 +10,6 @@ import type { OpenPlugin, PluginHost } from '../../../../runtime/host/plugins/pl
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { withFaultsAsFindings } from '../../../../runtime/sdk/validation/faults-as-findings.ts';
 import { atFixture, FIXTURES, fixture, hostFromBundles } from '../../../bundles.ts';
-import { itLong } from '../../../size.ts';
 
 describe('plugins in separate processes', () => {
   // Builds bundles, and starts one process per plugin.
@@ -50,7 +49,7 @@ describe('plugins in separate processes', () => {
     await plugin.close();
   });
 
-  itLong('say which arguments have no effect in an experiment', async () => {
+  it('say which arguments have no effect in an experiment', async () => {
     const plugin = await written(
       `import { defineSchedule, unusedIf } from 'syncline/plugin';
       const late = defineSchedule({
@@ -77,30 +76,27 @@ describe('plugins in separate processes', () => {
     await plugin.close();
   });
 
-  itLong(
-    'report a call that fails, returns invalid data or ends its process, with plugin and reason; the check continues',
-    async () => {
-      const expected: Readonly<Record<number, RegExp>> = {
-        2: /^plugin `.\/hostile.mjs`: `shape` of `trap`: threw: odd \(at .*hostile.mjs:4\)$/,
-        4: /expected a non-negative integer in `nRanks`, found NaN$/,
-        6: /expected a shape, found nothing$/,
-        7: /what it gave back must be data: .*could not be cloned/,
-        8: /expected an answer of at most 8 MB, found 20 MB$/,
-        9: /it ended its process with exit code 3$/,
-        5: /it needs more than 256 MB of memory$/,
-      };
-      const plugin = await host.open(fixture('hostile.mjs'));
-      const trap = topology(plugin, 'trap');
-      for (const [nodes, message] of Object.entries(expected)) {
-        assert.throws(() => trap.shape({ nodes: Number(nodes) } as never), { message }, nodes);
-        const next = 100 + Number(nodes);
-        assert.equal(trap.shape({ nodes: next } as never).nRanks, next);
-      }
-      await plugin.close();
-    },
-  );
+  it('report a call that fails, returns invalid data or ends its process, with plugin and reason; the check continues', async () => {
+    const expected: Readonly<Record<number, RegExp>> = {
+      2: /^plugin `.\/hostile.mjs`: `shape` of `trap`: threw: odd \(at .*hostile.mjs:4\)$/,
+      4: /expected a non-negative integer in `nRanks`, found NaN$/,
+      6: /expected a shape, found nothing$/,
+      7: /what it gave back must be data: .*could not be cloned/,
+      8: /expected an answer of at most 8 MB, found 20 MB$/,
+      9: /it ended its process with exit code 3$/,
+      5: /it needs more than 256 MB of memory$/,
+    };
+    const plugin = await host.open(fixture('hostile.mjs'));
+    const trap = topology(plugin, 'trap');
+    for (const [nodes, message] of Object.entries(expected)) {
+      assert.throws(() => trap.shape({ nodes: Number(nodes) } as never), { message }, nodes);
+      const next = 100 + Number(nodes);
+      assert.equal(trap.shape({ nodes: next } as never).nRanks, next);
+    }
+    await plugin.close();
+  });
 
-  itLong('report exceptions as findings while files are checked', async () => {
+  it('report exceptions as findings while files are checked', async () => {
     const plugin = await host.open(fixture('hostile.mjs'));
     const trap = withFaultsAsFindings(topology(plugin, 'trap')) as TopologyDescriptor;
     const [{ code, message }] = trap.check?.({ nodes: 2 } as never) ?? [];
@@ -113,7 +109,7 @@ describe('plugins in separate processes', () => {
     await plugin.close();
   });
 
-  itLong('send the transfers of a schedule for the proof', async () => {
+  it('send the transfers of a schedule for the proof', async () => {
     const plugin = await host.open(fixture('hostile.mjs'));
     const kinds = plugin.kinds as readonly AnyDescriptor[];
     const network = topology(plugin, 'late').build({ nodes: 8 } as never);
@@ -124,7 +120,7 @@ describe('plugins in separate processes', () => {
     await plugin.close();
   });
 
-  itLong('report an invalid module in one sentence', async () => {
+  it('report an invalid module in one sentence', async () => {
     for (const [text, message, hint] of [
       [
         'export const plugin = 1;',
@@ -152,12 +148,12 @@ describe('plugins in separate processes', () => {
     }
   });
 
-  itLong('report the line of the plugin that failed', async () => {
+  it('report the line of the plugin that failed', async () => {
     const { fault } = await written('type A = 1;\n\nnull.x;\n', 'broken.ts');
     assert.deepEqual([fault?.at?.url, fault?.at?.line], [pathToFileURL(path.join(folder, 'broken.ts')).href, 3]);
   });
 
-  itLong('report the line of a syntax error, also inside of arrow functions', async () => {
+  it('report the line of a syntax error, also inside of arrow functions', async () => {
     for (const [name, mistake] of [
       ['comma.ts', 'link(a b);'],
       ['comma.js', 'link(a b);'],
@@ -169,7 +165,7 @@ describe('plugins in separate processes', () => {
     }
   });
 
-  itLong('are refused if a description is too large', async () => {
+  it('are refused if a description is too large', async () => {
     const large = `const doc = 'x'.repeat(2 ** 20); export default { apiVersion: 1, kinds: [1, 2, 3, 4].map((n) => ({ category: 'topology', name: 'k' + n, summary: '', doc: doc + n, cites: [], params: {}, examples: [], shape: () => 0, build: () => 0 })) };`;
     writeFileSync(path.join(folder, 'large.ts'), large);
     const at = `${pathToFileURL(folder).href}/`;

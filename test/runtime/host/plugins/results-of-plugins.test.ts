@@ -4,7 +4,6 @@ import type { RunRecord } from '../../../../runtime/api/run.ts';
 import { startRun } from '../../../../runtime/host/process/start-run.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { atFixture, bundle, fixture } from '../../../bundles.ts';
-import { itLong } from '../../../size.ts';
 import { experiment, kind, literal, name, numbersAxis } from '../../operations/sample-experiment.ts';
 
 const chart = (mode: number): Chart => ({
@@ -44,7 +43,7 @@ async function run(whole: Experiment, callSeconds?: number): Promise<RunRecord[]
 describe('metrics and charts of plugins', () => {
   // Builds bundles and starts processes.
 
-  itLong('are computed in the run, and can be read like built-in ones', async () => {
+  it('are computed in the run, and can be read like built-in ones', async () => {
     const whole = subject([chart(0)]);
     const records = await run(whole);
     const { rows, charts } = createReport(whole, records);
@@ -63,7 +62,7 @@ describe('metrics and charts of plugins', () => {
     assert.ok(early.kind === 'line' && /drawn when the run has ended$/.test(early.note ?? ''));
   });
 
-  itLong('that fail do not affect others, and are named in the message', async () => {
+  it('that fail do not affect others, and are named in the message', async () => {
     const whole = subject([1, 3, 4, 5, 6, 0].map(chart));
     const records = await run(whole);
     assert.equal(records.at(-1)?.type, 'end');
@@ -78,7 +77,7 @@ describe('metrics and charts of plugins', () => {
     assert.equal(createReport(whole, records).failures.length, 0);
   });
 
-  itLong('that never end are stopped, and the results stay', async () => {
+  it('that never end are stopped, and the results stay', async () => {
     const whole = subject([chart(2)]);
     const records = await run(whole, 1);
     assert.equal(records.at(-1)?.type, 'end');
@@ -86,7 +85,7 @@ describe('metrics and charts of plugins', () => {
     assert.equal(createReport(whole, records).failures.length, 0);
   });
 
-  itLong('fail their points if a metric fails', async () => {
+  it('fail their points if a metric fails', async () => {
     const failures = async (mode: number) =>
       createReport(subject([], mode), await run(subject([], mode))).failures.map(({ code, message }) => [
         code,

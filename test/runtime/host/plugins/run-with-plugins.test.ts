@@ -3,7 +3,6 @@ import { type Experiment, PLAN_VERSION } from '../../../../runtime/api/plan.ts';
 import type { RunRecord } from '../../../../runtime/api/run.ts';
 import { startRun } from '../../../../runtime/host/process/start-run.ts';
 import { atFixture, bundle, fixture } from '../../../bundles.ts';
-import { itLong } from '../../../size.ts';
 import { allReduce, experiment, kind, literal, name, numbersAxis } from '../../operations/sample-experiment.ts';
 
 const onTopology = (topology: string, nodes: readonly number[], algorithm = 'ring'): Experiment =>
@@ -37,7 +36,7 @@ const messages = (records: readonly RunRecord[]): (string | undefined)[] =>
 describe('a run with plugins', () => {
   // Builds bundles and starts processes.
 
-  itLong('uses their kinds', async () => {
+  it('uses their kinds', async () => {
     const values = { nodes: name('n'), bandwidth: literal(1e9), latency: literal(0) };
     const topology = kind('topology', 'star', 'star', values);
     const star = experiment({ run: allReduce({ topology, size: literal(1e6) }), axes: [numbersAxis('n', [2, 4])] });
@@ -58,13 +57,13 @@ describe('a run with plugins', () => {
     assert.equal(found[4], undefined);
   });
 
-  itLong('stops a call that never returns, and starts the plugin again for the other points', async () => {
+  it('stops a call that never returns, and starts the plugin again for the other points', async () => {
     const [before, endless, ...after] = messages(await run(onTopology('late', [7, 3, 8, 9]), 'hostile.mjs', LIMIT));
     assert.match(endless ?? '', /^plugin `.\/hostile.mjs`: `build` of `late` took longer than 1 s/);
     assert.deepEqual([before, ...after], [undefined, undefined, undefined]);
   });
 
-  itLong('names a plugin that exceeds the largest size of a table', async () => {
+  it('names a plugin that exceeds the largest size of a table', async () => {
     const [found] = messages(await run(onTopology('late', [10]), 'hostile.mjs'));
     assert.equal(
       found,
@@ -72,14 +71,14 @@ describe('a run with plugins', () => {
     );
   });
 
-  itLong('rejects a schedule that is not an all-reduce, and one that never ends', async () => {
+  it('rejects a schedule that is not an all-reduce, and one that never ends', async () => {
     const [wrong] = messages(await run(onTopology('late', [8], 'liar'), 'hostile.mjs'));
     assert.match(wrong ?? '', /rank/);
     const [endless] = messages(await run(onTopology('late', [8], 'endless'), 'hostile.mjs', LIMIT));
     assert.match(endless ?? '', /^plugin `.\/hostile.mjs`: `emit` of `endless` took longer than 1 s;/);
   });
 
-  itLong('reports at every point why a plugin could not be loaded', async () => {
+  it('reports at every point why a plugin could not be loaded', async () => {
     const [message] = messages(await run(onTopology('trap', [10]), 'nowhere.ts'));
     assert.equal(message, 'expected a known topology, found `trap`; plugin `./nowhere.ts`: this file does not exist');
   });

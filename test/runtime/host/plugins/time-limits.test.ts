@@ -6,7 +6,6 @@ import { startPluginProcess } from '../../../../runtime/host/plugins/supervised-
 import { MAX_STOPS } from '../../../../runtime/host/plugins/time-limits.ts';
 import { createWaitBudget } from '../../../../runtime/host/plugins/wait-budget.ts';
 import { bundle } from '../../../bundles.ts';
-import { itLong } from '../../../size.ts';
 import { createGatedProject, type GatedProject, isRunning } from './gated-plugin.ts';
 
 const WEEK = 7 * 86_400;
@@ -42,7 +41,7 @@ describe('the time limit of plugins', () => {
     ['load', 'loading it'],
     ['twice1', 'it'],
   ])
-    itLong(`stops a process in \`${held}\`, and does not count a suspension`, async () => {
+    it(`stops a process in \`${held}\`, and does not count a suspension`, async () => {
       const clock = createClock();
       project.hold(held);
       const child = startPluginProcess(

@@ -3,7 +3,6 @@ import { createAnalyzer } from '../../../../language/analyze.ts';
 import type { AnyDescriptor } from '../../../../runtime/api/descriptor.ts';
 import { usesPlugins } from '../../../../runtime/host/plugins/uses-plugins.ts';
 import { builtinCatalog, createCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 
 /** The built-in kind with another name, as if a plugin had it. */
 const renamed = (kind: AnyDescriptor | undefined, name: string): AnyDescriptor =>
@@ -26,7 +25,7 @@ const OWN = `topology own {
 }`;
 
 describe('a run', () => {
-  itLong('needs plugins if it uses one of their kinds, also in a declaration', async () => {
+  it('needs plugins if it uses one of their kinds, also in a declaration', async () => {
     assert.equal(await uses(topology, 'loop(4, bandwidth: 1 GB/s)'), true);
     assert.equal(await uses(topology, 'own', OWN), true);
     assert.equal(await uses(topology, 'ring(4, bandwidth: 1 GB/s)', OWN), false);

@@ -7,7 +7,6 @@ import { runHereIfShort } from '../../../../runtime/host/process/run-here.ts';
 import { createRunner, type Runner } from '../../../../runtime/host/process/start-run.ts';
 import { bundle } from '../../../bundles.ts';
 import { analyzedInManual } from '../../../examples/analyzed-example.ts';
-import { itLong } from '../../../size.ts';
 
 const TRAIN = 'train quadratic([1, 3], noise: 0.1) with sgd(lr) for 5 steps';
 const TEXT = `experiment sweep {
@@ -30,7 +29,7 @@ describe('an experiment that takes longer than estimated', () => {
     assert.equal(areThreadsFaster(60_000, 11, 12, 4), false);
   });
 
-  itLong('keeps its records, each once and in order', async () => {
+  it('keeps its records, each once and in order', async () => {
     const { planned, issues } = await analyzedInManual(TEXT);
     assert.ok(planned, issues[0]?.message);
     const apart = createRunner({ runnerPath: bundle('runner.cjs'), execArgv: [] });

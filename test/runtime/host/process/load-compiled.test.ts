@@ -6,7 +6,6 @@ import path from 'node:path';
 import { PLAN_VERSION } from '../../../../runtime/api/plan.ts';
 import { checksumOf, hashOfWords } from '../../../../runtime/host/process/checksum.ts';
 import { bundle } from '../../../bundles.ts';
-import { itLong } from '../../../size.ts';
 import { experiment, numbersAxis } from '../../operations/sample-experiment.ts';
 
 const SUBJECT = experiment({ axes: [numbersAxis('n', [2, 4])] });
@@ -42,7 +41,7 @@ describe('a bundle with a cache of compiled code', () => {
     assert.deepEqual(readFileSync(file), before);
   });
 
-  itLong('keeps the code of the start of a command after the many collections of a long run', () => {
+  it('keeps the code of the start of a command after the many collections of a long run', () => {
     const [short, long] = [0, 30].map((nBuffers) => {
       const cache = path.join(folder, `${nBuffers}`);
       const collecting = `${cache}.cjs`;
@@ -57,7 +56,7 @@ describe('a bundle with a cache of compiled code', () => {
     assert(long > 0.95 * short, `${long} B after collections, ${short} B without`);
   });
 
-  itLong('adds the code of another kind of experiment once, and keeps the code of the first', function () {
+  it('adds the code of another kind of experiment once, and keeps the code of the first', function () {
     // A bundle with source maps evaluates all modules at its start.
     if (readFileSync(bundle('library.cjs')).includes('sourceMappingURL=library.cjs.map')) this.skip();
     const [file, code] = [path.join(folder, 'two.syncline'), path.join(folder, 'code')];
@@ -75,7 +74,7 @@ describe('a bundle with a cache of compiled code', () => {
     assert(again.equals(both));
   });
 
-  itLong('has a file for each installation, and removes very old ones', () => {
+  it('has a file for each installation, and removes very old ones', () => {
     const other = path.join(folder, 'other');
     for (const name of ['runner', 'engine', 'worker', 'pool-worker'])
       cpSync(bundle(`${name}.cjs`), path.join(other, `${name}.cjs`));
@@ -92,7 +91,7 @@ describe('a bundle with a cache of compiled code', () => {
     assert.match(added.join(), /^engine-runner-v[2-9][^,]+$/);
   });
 
-  itLong('is compiled again if the cache belongs to other code, or is damaged', () => {
+  it('is compiled again if the cache belongs to other code, or is damaged', () => {
     const first = run(folder);
     const file = path.join(folder, 'code', readdirSync(path.join(folder, 'code'))[0]);
     const whole = readFileSync(file);
@@ -103,7 +102,7 @@ describe('a bundle with a cache of compiled code', () => {
     }
   });
 
-  itLong('is compiled again if bytes within the code are damaged', () => {
+  it('is compiled again if bytes within the code are damaged', () => {
     const first = run(folder);
     const file = path.join(folder, 'code', readdirSync(path.join(folder, 'code'))[0]);
     const damaged = readFileSync(file).fill(0, 2 ** 16, 2 ** 17);
@@ -117,7 +116,7 @@ describe('a bundle with a cache of compiled code', () => {
     for (const hash of [checksumOf, hashOfWords]) assert.ok(!flipped.map(hash).includes(hash(new Uint8Array(19))));
   });
 
-  itLong('stores its results also if it is dated in the future', () => {
+  it('stores its results also if it is dated in the future', () => {
     for (const name of ['runner.cjs', 'engine.cjs', 'worker.cjs', 'pool-worker.cjs']) {
       cpSync(bundle(name), path.join(folder, name));
       utimesSync(path.join(folder, name), 4e9, 4e9);
@@ -127,7 +126,7 @@ describe('a bundle with a cache of compiled code', () => {
     assert.ok(existsSync(store.folder));
   });
 
-  itLong('is loaded without a cache if the folder is not writable', () => {
+  it('is loaded without a cache if the folder is not writable', () => {
     const first = run('off');
     const file = path.join(folder, 'file');
     writeFileSync(file, '');

@@ -12,7 +12,6 @@ import type { RunRequest } from '../../../../runtime/host/process/run-request.ts
 import type { RunEnd, Runner } from '../../../../runtime/host/process/start-run.ts';
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 import {
   allReduce,
   experiment,
@@ -87,7 +86,7 @@ describe('a run in the current process', () => {
     assert.ok((await run(SWEEP, 'quick', { plugins: [{ module: './a.ts', from: 'file:///' }] })).isApart);
   });
 
-  itLong('ends there if it takes longer than estimated, and reports its progress', async () => {
+  it('ends there if it takes longer than estimated, and reports its progress', async () => {
     const steps = experiment({ run: train({ stop: { form: 'steps', count: literal(1000) } }) });
     const expected = [...runExperiment(steps, builtinCatalog)];
     // A machine on which a minute passes between any two readings of the clock.

@@ -9,7 +9,6 @@ import { createRunner, RunCrash, type StartRunOptions, startRun } from '../../..
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { bundle } from '../../../bundles.ts';
-import { itLong } from '../../../size.ts';
 import {
   allReduce,
   experiment,
@@ -62,20 +61,20 @@ function childrenOf(pid: number): number[] {
 const processes = (): number[] => (process.platform === 'linux' ? childrenOf(process.pid) : []);
 
 describe('a run in its own process', () => {
-  itLong('returns a record for every point, also for failures', async () => {
+  it('returns a record for every point, also for failures', async () => {
     const { records, end } = await run(requestOf(SWEEP));
     assert.equal(end, 'finished');
     assert.deepEqual(records, [...runExperiment(SWEEP, builtinCatalog)]);
   });
 
-  itLong('returns the same records with several workers', async () => {
+  it('returns the same records with several workers', async () => {
     const sweep = experiment({ ...SWEEP, axes: [numbersAxis('n', [2, 0, 4, 8, 3, 5])] });
     const { records, end } = await run({ ...requestOf(sweep), jobs: 2 });
     assert.equal(end, 'finished');
     assert.deepEqual(records, [...runExperiment(sweep, builtinCatalog)]);
   });
 
-  itLong('ends with its workers when it is cancelled', async function () {
+  it('ends with its workers when it is cancelled', async function () {
     // Processes and threads are only listed on Linux.
     if (process.platform !== 'linux') this.skip();
     const abort = new AbortController();
@@ -97,7 +96,7 @@ describe('a run in its own process', () => {
     while (started.some(isAlive)) await setTimeout(10);
   });
 
-  itLong('ends when it is cancelled, and keeps its records', async () => {
+  it('ends when it is cancelled, and keeps its records', async () => {
     const abort = new AbortController();
     const records: RunRecord[] = [];
     const { end } = await run(requestOf(LONG), {
@@ -119,7 +118,7 @@ describe('a run in its own process', () => {
     assert.deepEqual([end, records], ['cancelled', []]);
   });
 
-  itLong('uses the process of the previous run, or a new one after a crash', async () => {
+  it('uses the process of the previous run, or a new one after a crash', async () => {
     const runner = createRunner({ runnerPath: RUNNER, execArgv: [] });
     const records: RunRecord[] = [];
     const start = (request: RunRequest) => runner.run(request, { onRecord: (record) => records.push(record) });
@@ -139,7 +138,7 @@ describe('a run in its own process', () => {
     assert.deepEqual(own(), []);
   });
 
-  itLong('is rejected with the message of the runner', async () => {
+  it('is rejected with the message of the runner', async () => {
     await assert.rejects(
       run({ ...requestOf(SWEEP), experiment: 'other' }),
       new RunCrash('expected an experiment of the plan, found `other`; there are `sample`'),
@@ -148,7 +147,7 @@ describe('a run in its own process', () => {
     await assert.rejects(run(requestOf(repeated)), new RunCrash('expected different values of `n`, found `1` twice'));
   });
 
-  itLong('reports the reason of a crash in one sentence', async () => {
+  it('reports the reason of a crash in one sentence', async () => {
     const crashing = path.resolve('test/runtime/host/process/crashing-runner.cjs');
     await assert.rejects(
       run(requestOf(SWEEP), { runnerPath: crashing, execArgv: [] }),
@@ -172,7 +171,7 @@ describe('the progress of long trainings in another process', () => {
     ['its main thread', 1, 1],
     ['worker threads', 4, 2],
   ] as const) {
-    itLong(`arrives from ${where} before the first run has ended`, async () => {
+    it(`arrives from ${where} before the first run has ended`, async () => {
       const abort = new AbortController();
       const fractions: number[] = [];
       const onUnderway: StartRunOptions['onUnderway'] = ({ runs }) => {
@@ -187,7 +186,7 @@ describe('the progress of long trainings in another process', () => {
 });
 
 describe('a request with a short estimate', () => {
-  itLong('gives the records of one thread, also if the estimate is wrong', async () => {
+  it('gives the records of one thread, also if the estimate is wrong', async () => {
     const sizes = [90, 0, 91, 92, 93, 94, 95, 96, 97, 98, 99];
     const request = requestOf({ ...SWEEP, axes: [numbersAxis('n', sizes)] });
     assert.deepEqual(await run({ ...request, jobs: 2, estimatedSeconds: 0 }), await run(request));

@@ -17,7 +17,7 @@ import { builtinCatalog, createCatalog } from '../../../../runtime/plugins/catal
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { onStepProgress } from '../../../../runtime/training/loop/step-progress.ts';
 import { analyze } from '../../../language/marks.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 
 const HEAVY = `optimizer heavy(lr: positive) {
   state m = 0
@@ -97,7 +97,7 @@ describe('a training that is watched', () => {
     assert.deepEqual(watch(experiment, undefined, catalog).records, [...recordsOf(experiment, catalog)]);
   });
 
-  itLong('has the same records as without a watcher, with any optimizer and problem', async () => {
+  it('has the same records as without a watcher, with any optimizer and problem', async () => {
     const examplesOf = (category: string): string[] =>
       builtinCatalog.kinds.filter((kind) => kind.category === category).map(({ examples }) => examples[0]);
     const team = 'across workers(4, computeTime: exponential(1 s)) on ring(4, bandwidth: 1 GB/s)';
@@ -121,7 +121,7 @@ describe('a training that is watched', () => {
     assert.ok(nPreviewed >= tried.length / 2, `${nPreviewed} of ${tried.length}`);
   });
 
-  itLong('sends a bounded number of samples, while its trace stays whole', async () => {
+  it('sends a bounded number of samples, while its trace stays whole', async () => {
     for (const more of ['', 'measure trace(every: 1)']) {
       const { seen, records } = watch(
         (await planOf(`train quadratic([1]) with sgd(lr: 0.001) for 420 steps\n${more}`))!,
@@ -224,7 +224,7 @@ describe('the live samples of a training', () => {
     'until loss <= 1e-9 every 50 steps within 120 steps',
   ];
   for (const training of trainings) {
-    itLong(`equal a trace of every step: ${training}`, async () => {
+    it(`equal a trace of every step: ${training}`, async () => {
       const traced = await planOf(`train ${training} for 120 steps\nmeasure trace(every: 1)`);
       const trace = [...recordsOf(traced!)].find((record) => record.type === 'summary')!.trace!;
       for (const stop of stops) {

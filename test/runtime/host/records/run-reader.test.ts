@@ -11,7 +11,6 @@ import { runExperiment } from '../../../../runtime/operations/run-experiment.ts'
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { withDifference } from '../../../../runtime/report/updates/difference.ts';
-import { itLong } from '../../../size.ts';
 import { allReduce, experiment, name, numbersAxis, ringTopology } from '../../operations/sample-experiment.ts';
 
 const SWEEP = experiment({
@@ -37,7 +36,7 @@ describe('reading a run', () => {
     assert.deepEqual(runs, { done: 4, total: 4 });
   });
 
-  itLong('divides a large report into parts', () => {
+  it('divides a large report into parts', () => {
     const sizes = Array.from({ length: 3000 }, (_, i) => i + 2);
     const large = experiment({ run: SWEEP.run, axes: [numbersAxis('n', sizes)] });
     const [header, , , point] = decodeRecords(text);

@@ -6,7 +6,6 @@ import { withRelativeAddresses } from '../../../../runtime/base/files/relative-p
 import { readPlan } from '../../../../runtime/host/process/plan-schema.ts';
 import { hasStoredPoints } from '../../../../runtime/host/runs/has-stored-points.ts';
 import { analyze } from '../../../language/marks.ts';
-import { itLong } from '../../../size.ts';
 
 const reading = (uri: string): Experiment =>
   ({
@@ -39,7 +38,7 @@ describe('an accelerator without `samples` in a stored plan', () => {
     return planned!.plan;
   }
 
-  itLong('equals that of its file, and differs from `samples: 1` unless an earlier release has stored it', async () => {
+  it('equals that of its file, and differs from `samples: 1` unless an earlier release has stored it', async () => {
     const [omitted, written, other] = [
       await planOf('h100'),
       await planOf('h100(samples: 1)'),

@@ -9,7 +9,6 @@ import { settingColumns, settingsLabel } from '../../../../runtime/host/runs/set
 import { settingsOfPlan } from '../../../../runtime/host/runs/settings/settings-of-plan.ts';
 import { expand } from '../../../../runtime/operations/expand.ts';
 import { analyze } from '../../../language/marks.ts';
-import { itLong } from '../../../size.ts';
 
 async function experimentOf(text: string) {
   const { planned, issues } = await analyze(text);
@@ -40,7 +39,7 @@ const allreduce = (bandwidth: string, lines = ''): string =>
   `experiment e {\n allreduce 1 MiB on torus(2, 2, bandwidth: ${bandwidth}) using ring\n ${lines}\n}`;
 
 describe('the settings of runs', () => {
-  itLong('are equal exactly if the runs compute the same points', async () => {
+  it('are equal exactly if the runs compute the same points', async () => {
     const draw = fc.record({
       optimizer: fc.constantFrom('sgd(@)', 'sgd(lr: 2 * @ / 2)', 'adam(@)', 'heavy(@)'),
       beta: fc.constantFrom('0.9', '0.90', '0.5'),

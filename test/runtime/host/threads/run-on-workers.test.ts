@@ -12,7 +12,7 @@ import { batchesOf, runOnWorkers, type WorkersOptions } from '../../../../runtim
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { bundle } from '../../../bundles.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import {
   allReduce,
   binary,
@@ -59,7 +59,7 @@ describe('an experiment on several workers', () => {
     );
   });
 
-  itLong('starts with the ends of its axes for a reader who takes runs as they finish, also in a shard', async () => {
+  it('starts with the ends of its axes for a reader who takes runs as they finish, also in a shard', async () => {
     const subject = experiment({ axes: [numbersAxis('n', range(40))] });
     const pointsOf = async (options: Partial<WorkersOptions>) =>
       decodeRecords(await textOf(subject, { jobs: 1, asFinished: true, ...options })).flatMap((record) =>
@@ -78,7 +78,7 @@ describe('an experiment on several workers', () => {
     );
   });
 
-  itLong('gives the same bytes for any number of workers and for a single thread', async () => {
+  it('gives the same bytes for any number of workers and for a single thread', async () => {
     const sizes = numbersAxis('size', [1, 3, 65536, 2 ** 20], 'B');
     const subjects: readonly Experiment[] = [
       experiment({ run: allReduce({ size: name('size'), topology: ringTopology(name('n')) }), axes: [sizes, NODES] }),
@@ -102,7 +102,7 @@ describe('an experiment on several workers', () => {
     }
   });
 
-  itLong('stops its threads when its output is no longer read', async () => {
+  it('stops its threads when its output is no longer read', async () => {
     // Many points, so that the run is not finished when the first one arrives.
     const subject = experiment({ axes: [numbersAxis('n', range(5000))] });
     const countPorts = () => process.getActiveResourcesInfo().filter((resource) => resource === 'MessagePort').length;
@@ -116,13 +116,13 @@ describe('an experiment on several workers', () => {
     while (countPorts() > before) await setTimeout(10);
   });
 
-  itLong('fails if no worker can start', async () => {
+  it('fails if no worker can start', async () => {
     const subject = experiment({ axes: [numbersAxis('n', range(200))] });
     const workerPath = path.resolve('dist/no-such-worker.cjs');
     await assert.rejects(textOf(subject, { workerPath }), new Error('no worker thread is left to run the points'));
   });
 
-  itLong('records a run that crashes its worker as a failure, and continues', async () => {
+  it('records a run that crashes its worker as a failure, and continues', async () => {
     const subject = experiment({ axes: [numbersAxis('n', range(40))] });
     const workerPath = path.resolve('test/runtime/host/threads/dying-worker.cjs');
     const records = decodeRecords(await textOf(subject, { workerPath, maxHeap: 64 }));

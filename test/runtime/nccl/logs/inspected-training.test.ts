@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { FileError } from '../../../../runtime/base/files/file-error.ts';
 import { keepOfInspectorLog, readInspectedTraining } from '../../../../runtime/nccl/logs/inspected-training.ts';
-import { itLong } from '../../../size.ts';
 
 interface Training {
   /** Bytes of the messages of a step. */
@@ -50,7 +49,7 @@ function logOf({ step, nSteps, nRanks, loss }: Training, ranks: readonly number[
 }
 
 describe('training seen by NCCL Inspector', () => {
-  itLong('has the messages of a step, and a time for each size', () => {
+  it('has the messages of a step, and a time for each size', () => {
     fc.assert(
       fc.property(trainings, (training) => {
         const log = logOf(training, [0, 1]);

@@ -9,7 +9,7 @@ import { machineOfNetwork } from '../../../../runtime/nccl/model/machine-of-netw
 import { timeOf } from '../../../../runtime/nccl/model/time-law.ts';
 import { prepareNetwork } from '../../../../runtime/operations/prepare.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { resultOf, specOf, timeOfLine } from '../../operations/collective/timed-text.ts';
 
 const SIZES = [2 ** 10, 2 ** 22, 2 ** 32];
@@ -26,7 +26,7 @@ const casesOf = (spec: AllReduceSpec): readonly AllReduceSpec[] =>
 
 describe('the one model of NCCL', () => {
   for (const { name, params } of sample(MACHINES, 12)) {
-    itLong(`has the same time by formula and by simulation on ${name}`, async () => {
+    it(`has the same time by formula and by simulation on ${name}`, async () => {
       const gpus = Math.min(8, Number(params.gpus.default));
       for (const call of [`${name}(1)`, `${name}(2, gpus: ${gpus})`, `${name}(3, gpus: ${Math.min(4, gpus)})`]) {
         const spec = await specOf(`allreduce 1 B on ${call} using nccl\nfidelity analytic`);
@@ -46,7 +46,7 @@ describe('the one model of NCCL', () => {
     });
   }
 
-  itLong('has the same time by formula and by simulation in groups of ranks, and with an imbalance', async () => {
+  it('has the same time by formula and by simulation in groups of ranks, and with an imbalance', async () => {
     const spec = await specOf('allreduce 1 B on a100(2) using nccl\nfidelity analytic');
     const { engine } = await specOf('allreduce 1 B on a100(2) using nccl');
     const all: readonly RankGroups[] = [
@@ -115,7 +115,7 @@ describe('an algorithm with the costs of NCCL', () => {
     }
   });
 
-  itLong('can be a body or `best`, and takes longer than without them', async () => {
+  it('can be a body or `best`, and takes longer than without them', async () => {
     const body =
       'algorithm star { step { for r in 1 ..< n { reduce 0 from r to 0 } } step { for r in 1 ..< n { copy 0 from 0 to r } } }';
     const times: number[] = [];

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { COLLECTIVE_NAMES, COLLECTIVES } from '../../../../runtime/api/collective.ts';
 import { type Constants, FITTED } from '../../../../runtime/nccl/model/constants.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { fit, fittedCurves } from '../../../validation/nccl-fit.ts';
 import { resultOf, specOf } from '../../operations/collective/timed-text.ts';
 import { diagnoseText } from '../../operations/diagnose/diagnose-text.ts';
@@ -12,7 +12,7 @@ import { diagnoseText } from '../../operations/diagnose/diagnose-text.ts';
 const SIZES = Array.from({ length: 12 }, (_, i) => 2 ** (10 + 2 * i));
 
 describe('the constants of NCCL', () => {
-  itLong('are those of the fit, with the default of `reach`', async () => {
+  it('are those of the fit, with the default of `reach`', async () => {
     const found = fit(await fittedCurves(), { reach: FITTED.reach });
     for (const name of Object.keys(FITTED) as (keyof Constants)[])
       assert(Math.abs(found[name] / FITTED[name] - 1) < 0.03, JSON.stringify(found));

@@ -4,7 +4,6 @@ import { arranged, describeLinks, formsByLinks } from '../../../../runtime/netwo
 import { buildNetwork } from '../../../../runtime/networks/build/network-builder.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { smallNetworks } from '../../../../runtime/sdk/testing/small-values.ts';
-import { itLong } from '../../../size.ts';
 import { buildTopology } from '../../collectives/schedule/built.ts';
 import { renumbered } from './renumbered.ts';
 
@@ -21,7 +20,7 @@ const linksOf = ({ shape, ...network }: Network): Network => ({
 const columns = ({ from, to, bandwidth, latency }: Network) => ({ from, to, bandwidth, latency });
 
 describe('the shape of a network', () => {
-  itLong('follows from its links as the kinds of the catalog state it', () => {
+  it('follows from its links as the kinds of the catalog state it', () => {
     for (const { label, network } of CATALOG) {
       const { nRanks, complete, grid, groups, oneWay } = network.shape;
       const found = arranged(describeLinks(linksOf(network))).network.shape;
@@ -43,7 +42,7 @@ describe('the shape of a network', () => {
     }
   });
 
-  itLong('is the same data for any numbers of ranks, switches and links', () => {
+  it('is the same data for any numbers of ranks, switches and links', () => {
     for (const { label, network } of CATALOG) {
       const first = arranged(describeLinks(linksOf(network))).network;
       for (const seed of [1, 2]) {
@@ -54,7 +53,7 @@ describe('the shape of a network', () => {
     }
   });
 
-  itLong('is the same data for large kinds and for their cables with other numbers', () => {
+  it('is the same data for large kinds and for their cables with other numbers', () => {
     const speed = { bandwidth: 1e9, latency: 1e-6 };
     for (const [kind, values] of [
       ['torus', { dims: [16, 4, 8] }],
@@ -87,7 +86,7 @@ describe('the shape of a network', () => {
     assert.deepEqual(formsOf([8, 8]), ['8,8']);
   });
 
-  itLong('has the ranks and links of the file at their new places', () => {
+  it('has the ranks and links of the file at their new places', () => {
     for (const { label, network } of CATALOG) {
       const written = describeLinks(renumbered(linksOf(network), 3));
       const { network: placed, vertices, links } = arranged(written);

@@ -7,7 +7,7 @@ import { createExpansion } from '../../../../runtime/operations/expand.ts';
 import { createPointRunner } from '../../../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { seededStream } from '../../../seeded.ts';
-import { bySize, IS_EXHAUSTIVE, itLong } from '../../../size.ts';
+import { bySize, IS_EXHAUSTIVE } from '../../../size.ts';
 import { planBeside } from './plan-beside.ts';
 import {
   asBody,
@@ -57,7 +57,7 @@ describe('random tables of cables', () => {
   for (let nth = 0; nth < nNetworks + nRacks; nth++) {
     const nPorts = nth < nNetworks ? undefined : 2 + ((nth - nNetworks) % 2);
     const name = nPorts ? `racks ${nth - nNetworks}` : `cables ${nth}`;
-    itLong(`${name}: one time in all spellings and orders of rows, which beats no cut`, async () => {
+    it(`${name}: one time in all spellings and orders of rows, which beats no cut`, async () => {
       const random = seededStream(name);
       const cables = nPorts ? randomRacks(random, nPorts) : randomCables(random, nth);
       const nHosts = new Set(cables.flatMap(({ ends }) => ends.filter((end) => end.startsWith('host')))).size;

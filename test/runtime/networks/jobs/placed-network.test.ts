@@ -1,5 +1,4 @@
 import { assertClose } from '../../../held-out/project.ts';
-import { itLong } from '../../../size.ts';
 import { timeOfLine } from '../../operations/collective/timed-text.ts';
 
 describe('a placed network', () => {
@@ -15,7 +14,7 @@ describe('a placed network', () => {
   }
 
   for (const speed of ['0', '10%']) {
-    itLong(`has the same time if a cable gets the speed ${speed} before or after the placement`, async () => {
+    it(`has the same time if a cable gets the speed ${speed} before or after the placement`, async () => {
       const timeOn = (network: string) => timeOfLine(`allreduce 1 GB on ${network} using ring(order: rank)`);
       const ranks = '[0, 1, 2, 8, 9, 10]';
       assertClose(

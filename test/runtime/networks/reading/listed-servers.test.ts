@@ -1,6 +1,5 @@
 /** Servers whose NVSwitches and NICs are listed, against closed forms, built-in machines and the cables of 0.12.0. */
 import assert from 'node:assert/strict';
-import { describeLong } from '../../../size.ts';
 import { assertClose, GPUS, type Rows, range, run, SERVERS } from './tables.ts';
 
 const hierarchical = (network: string, rows: Rows = SERVERS, more = '') =>
@@ -19,7 +18,7 @@ const rails = (nSwitches: number, inside: number): string => `topology rails {
   }
 }`;
 
-describeLong('listed servers', () => {
+describe('listed servers', () => {
   it('stripe messages over their NVSwitches, and no routing moves them to a NIC', async () => {
     // 2 * 3/4 * 1 GB / 300 GB/s + 1/4 GB / 25 GB/s
     assertClose((await hierarchical(GPUS)).ms, 15, 0.01);
@@ -48,7 +47,7 @@ describeLong('listed servers', () => {
 });
 
 // In 0.12.0, the leaves are 8 and 9, the NICs 10 to 17, the NVSwitches 18 to 29, and the merged spines 30.
-describeLong('a cable that is named by its numbers in 0.12.0', () => {
+describe('a cable that is named by its numbers in 0.12.0', () => {
   it('is the same cable in `weakLink`, and costs as much as in the table', async () => {
     for (const [from, to, speed, names, rows] of [
       [10, 8, 0.5, 'nic0 and leaf0', withSpeed('nic0,leaf0', 100)],

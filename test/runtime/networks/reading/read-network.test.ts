@@ -4,7 +4,6 @@ import { runExperiment } from '../../../../runtime/operations/run-experiment.ts'
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { hover } from '../../../language/editor/editor-harness.ts';
-import { itLong } from '../../../size.ts';
 import { analyzeBeside, planBeside } from '../files/plan-beside.ts';
 import { assertClose, filesOf, GPUS, HOSTS, hosts, type Rows, range, run, SERVERS } from './tables.ts';
 
@@ -22,7 +21,7 @@ async function warningsOn(rows: Rows, line: string): Promise<string> {
 }
 
 describe('the nodes of a network', () => {
-  itLong('are hosts if the uplinks show it, also in unequal racks and beside a fast storage host', async () => {
+  it('are hosts if the uplinks show it, also in unequal racks and beside a fast storage host', async () => {
     for (const rows of [hosts(1, 800), hosts(2, 100), [...hosts(2, 100), 'store0,leaf0,400', 'store1,leaf1,400']]) {
       const { ms, lines, isWarning } = await nccl(HOSTS, rows);
       assertClose(ms, ringOfHosts(8), 0.01);
@@ -32,7 +31,7 @@ describe('the nodes of a network', () => {
     assertClose((await nccl(HOSTS, hosts(2, 400).slice(1))).ms, ringOfHosts(7), 0.01);
   });
 
-  itLong('are a stated guess otherwise, which `ranksPerNode` replaces', async () => {
+  it('are a stated guess otherwise, which `ranksPerNode` replaces', async () => {
     for (const [rows, nodes] of [
       [ONE_SWITCH, '1 node of 8'],
       [hosts(1, 100), '2 nodes of 4'],
@@ -51,19 +50,19 @@ describe('the nodes of a network', () => {
     assert.match(await warningsOn(ONE_SWITCH, `allreduce 1 GB on ${withNodes(3)} using ring`), /must divide the 8/);
   });
 
-  itLong('get a warning if `ranksPerNode` contradicts the links', async () => {
+  it('get a warning if `ranksPerNode` contradicts the links', async () => {
     const line = `allreduce 1 GB on ${withNodes(4)} using ring`;
     const mixed = hosts(1, 100).map((row, nth) => (nth < 8 ? `host${nth},leaf${nth % 2},100` : row));
     assert.match(await warningsOn(mixed, line), /the links join other groups of 4/);
     assert.equal(await warningsOn(hosts(1, 100), line), '');
   });
 
-  itLong('keep a ring inside each rack if hosts are stated, whatever their names', async () => {
+  it('keep a ring inside each rack if hosts are stated, whatever their names', async () => {
     const mixed = hosts(1, 100).map((row, nth) => (nth < 8 ? `host${nth},leaf${nth % 2},100` : row));
     assertClose((await nccl(withNodes(1), mixed)).ms, ringOfHosts(8), 0.01);
   });
 
-  itLong('of `leafSpine` are hosts, unless its uplinks are slow', async () => {
+  it('of `leafSpine` are hosts, unless its uplinks are slow', async () => {
     const { ms, lines } = await nccl('leafSpine(2, 4, 1, bandwidth: 100 Gbps)');
     assertClose(ms, ringOfHosts(8), 0.01);
     assert.deepEqual(lines, []);
@@ -71,7 +70,7 @@ describe('the nodes of a network', () => {
     assert.match(slow.lines[0], /2 nodes of 4 GPUs; that is a guess; .*`ranksPerNode: 1`/);
   });
 
-  itLong('stay the same inside `placed`, with `across` and in a training', async () => {
+  it('stay the same inside `placed`, with `across` and in a training', async () => {
     const training = `train quadratic([1]) with sgd(0.1) across workers(8, gradient: 1 GB) on ${HOSTS} using nccl for 1 steps`;
     for (const [line, n] of [
       [`allreduce 1 GB on placed(${HOSTS}, [0, 1, 2, 3]) using nccl`, 4],
@@ -84,7 +83,7 @@ describe('the nodes of a network', () => {
     }
   });
 
-  itLong('decide the warning on `transport`', async () => {
+  it('decide the warning on `transport`', async () => {
     const on = (network: string, rows: Rows) =>
       warningsOn(rows, `allreduce 1 MB on ${network} using nccl(transport: host)`);
     assert.match(await on(HOSTS, ONE_SWITCH), /read as one node, which is a guess/);
@@ -94,7 +93,7 @@ describe('the nodes of a network', () => {
     assert.equal(await on(`placed(${HOSTS}, [0, 1])`, hosts(2, 400)), '');
   });
 
-  itLong('of a part stay its own', async () => {
+  it('of a part stay its own', async () => {
     for (const [part, n] of [
       ['h100(2)', 16],
       ['torus(2, 4, bandwidth: 100 GB/s)', 8],
@@ -109,13 +108,13 @@ describe('the nodes of a network', () => {
 });
 
 describe('the line on how a network was read', () => {
-  itLong('is absent if nothing was inferred', async () => {
+  it('is absent if nothing was inferred', async () => {
     assert.deepEqual((await nccl('h100(2)')).lines, []);
     assert.deepEqual((await nccl('fatTree(4, bandwidth: 100 Gbps)')).lines, []);
     assert.deepEqual((await run(`allreduce 1 GB on ${HOSTS} using ring`, ONE_SWITCH)).lines, []);
   });
 
-  itLong('names a slow cable, whether or not switches are merged', async () => {
+  it('names a slow cable, whether or not switches are merged', async () => {
     const cable = /the cable between leaf1 and spine1 has 5 GB\/s instead of 50 GB\/s/;
     for (const [line, isMerged] of [
       [`alltoall 1 GB on ${HOSTS} using direct`, true],
@@ -131,7 +130,7 @@ describe('the line on how a network was read', () => {
     }
   });
 
-  itLong('names a mistyped rank, which also gets a warning while typing', async () => {
+  it('names a mistyped rank, which also gets a warning while typing', async () => {
     const line = `allreduce 1 GB on ${GPUS} using ring`;
     const rowsWith = (name: string): Rows => [...range(3).map((gpu) => `gpu${gpu},tor,80`), `${name},tor,8`];
     for (const name of ['GPU3', 'gup3', 'gp3']) {
@@ -145,19 +144,19 @@ describe('the line on how a network was read', () => {
     }
   });
 
-  itLong('is not changed by a login host among the spines', async () => {
+  it('is not changed by a login host among the spines', async () => {
     for (const rows of [hosts(1, 800), hosts(2, 400)]) {
       const [plain, withLogin] = [await nccl(HOSTS, rows), await nccl(HOSTS, [...rows, 'login0,leaf0,1'])];
       assert.deepEqual([withLogin.ms, withLogin.lines, withLogin.isWarning], [plain.ms, plain.lines, false]);
     }
   });
 
-  itLong('says that a host with two ports forwards messages', async () => {
+  it('says that a host with two ports forwards messages', async () => {
     const { lines } = await nccl(HOSTS, [...hosts(2, 200), 'login,leaf0,25', 'login,leaf1,25']);
     assert.match(lines[0], /login is a switch that forwards at 3.125 GB\/s instead of 25 GB\/s, so remove it if/);
   });
 
-  itLong('compares a NIC for storage only with others of its kind', async () => {
+  it('compares a NIC for storage only with others of its kind', async () => {
     const storage = range(8).flatMap((gpu) => [`gpu${gpu},card${gpu},256`, `card${gpu},storage,25`]);
     const linesOn = async (rows: Rows) => String((await run(`allreduce 1 MB on ${GPUS} using ring`, rows)).lines);
     const rows = [...SERVERS, ...storage];
@@ -166,7 +165,7 @@ describe('the line on how a network was read', () => {
     assert.match(await linesOn(faulty), /between gpu3 and nic3 has 16 GB\/s instead of 32 GB\/s/);
   });
 
-  itLong('is printed once in a sweep', async () => {
+  it('is printed once in a sweep', async () => {
     async function linesOf(lines: string): Promise<readonly string[]> {
       const [experiment] = await planBeside(filesOf(SERVERS), `experiment e { ${lines} }`);
       const { notes = [] } = createReport(experiment, [...runExperiment(experiment, builtinCatalog)]);

@@ -4,7 +4,7 @@ import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { pointAnswer } from '../../../../runtime/operations/point-answer.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
-import { cases, itLong } from '../../../size.ts';
+import { cases } from '../../../size.ts';
 import { experimentOf, recordsOf } from '../../training/loop/run-text.ts';
 
 const DECLARATIONS = `topology pod = torus(4, 4, bandwidth: 50 GB/s)
@@ -31,7 +31,7 @@ describe('a collective across groups', () => {
     assertNear(metrics.slowdown, 3);
   });
 
-  itLong('has only the cables of its own row or column on a grid, also in a training', async () => {
+  it('has only the cables of its own row or column on a grid, also in a training', async () => {
     const [rows] = await run(
       'allgather 32 MiB on mesh(8, 4, bandwidth: 45 GB/s) across [[4 * r + c for c in 0 ..< 4] for r in 0 ..< 8] using best',
     );
@@ -44,7 +44,7 @@ describe('a collective across groups', () => {
     assertNear(metrics.wallClock, 3.84e-3);
   });
 
-  itLong('takes as long as its slowest group beside the others, and no less than its bound', async () => {
+  it('takes as long as its slowest group beside the others, and no less than its bound', async () => {
     for (let seed = 0; seed < cases(40); seed++) {
       const random = createStream(seed, 0, 'groups');
       const oneOf = (items: readonly string[]): string => items[random.integer(items.length)];

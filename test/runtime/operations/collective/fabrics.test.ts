@@ -4,7 +4,6 @@ import { runExperiment } from '../../../../runtime/operations/run-experiment.ts'
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { anyExperimentOf } from '../../../language/experiment-of.ts';
-import { itLong } from '../../../size.ts';
 
 const NETWORKS = `
 topology pod = leafSpine(leaves: 4, ranks: 4, spines: 4, bandwidth: 1 GB/s)
@@ -48,7 +47,7 @@ describe('default routes', () => {
     near(await timeOf('alltoall 16 GB on leafSpine(4, 4, 4, 1 GB/s, planes: 4) using direct'), 4, 0.01);
   });
 
-  itLong('are named where messages have several shortest paths', async () => {
+  it('are named where messages have several shortest paths', async () => {
     const notesOf = async (line: string) => (await ran(line)).notes;
     assert.match(await notesOf('allreduce 1 GB on pod using ring'), /fixed routes.*`routes ecmp`/);
     assert.match(await notesOf('allreduce resnet50 on pod using ring'), /fixed routes/);
@@ -83,7 +82,7 @@ describe('routes', () => {
     for (const { metrics, collisions } of runs) near(metrics.time, 30 * collisions!.nFlows, 0.03);
   });
 
-  itLong('cost a long ring as much as a simulation with spraying says', async () => {
+  it('cost a long ring as much as a simulation with spraying says', async () => {
     const scattered = 'placed(leafSpine(20, 20, 20, 50 GB/s, 1 us), [20 * (r mod 20) + r div 20 for r in 0 ..< 400])';
     const { runs, times } = await ran(
       `allreduce 1 GB on ${scattered} using ring`,
@@ -115,13 +114,13 @@ describe('routes', () => {
     near(await timeOf(line, 'routes inTurn'), 1);
   });
 
-  itLong('with one path each run in every engine', async () => {
+  it('with one path each run in every engine', async () => {
     const line = 'sendrecv [(r, (r + 4) mod 16, 64 kB) for r in 0 ..< 16] on pod using direct';
     const { times } = await ran(line, 'routes ecmp', 'fidelity engine', 'vary engine = [flow, analytic, packet]');
     assert(times.length === 3 && times.every((time) => time > 127e-6), String(times));
   });
 
-  itLong('reach nccl, the steps of workloads and trainings', async () => {
+  it('reach nccl, the steps of workloads and trainings', async () => {
     const machine = 'a100(nodes: 8, nodesPerUnit: 2)';
     const routed = ['routes how', 'vary how = [spray, inOrder]'];
     const metricOf = async (line: string, name: string) =>
@@ -142,7 +141,7 @@ describe('routes', () => {
     assert.match(notes, /nodesPerUnit/);
   });
 
-  itLong('let `best` choose one algorithm for all seeds', async () => {
+  it('let `best` choose one algorithm for all seeds', async () => {
     const { runs } = await ran(
       'allreduce 1 MB on leafSpine(2, 2, 2, 1 GB/s, 1 us) using best',
       'routes ecmp',
@@ -154,7 +153,7 @@ describe('routes', () => {
 });
 
 describe('a fabric without anything that happens on it', () => {
-  itLong('has the times of the flow engine', async () => {
+  it('has the times of the flow engine', async () => {
     const networks = [
       'leafSpine(2, 4, 3, 1 GB/s, 2 us)',
       'torus(2, 4, bandwidth: 1 GB/s, latency: 1 us, interfaces: 1)',

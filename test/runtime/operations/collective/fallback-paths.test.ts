@@ -1,7 +1,7 @@
 /** Jobs on part of a machine use PCIe and the spines between rails, and never the links of idle GPUs. */
 import assert from 'node:assert/strict';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
-import { cases, itLong } from '../../../size.ts';
+import { cases } from '../../../size.ts';
 import { assertTime, NVLINKS, runOnServers } from './gpu-servers.ts';
 
 const SEEDS = [...Array(cases(40)).keys()];
@@ -36,7 +36,7 @@ describe('two GPUs of a server without an NVLink', () => {
     });
   }
 
-  itLong('use PCIe in rounds, beside other jobs, and after a fault', async () => {
+  it('use PCIe in rounds, beside other jobs, and after a fault', async () => {
     await assertTime(roundOf('server', 8, [0, 5], 'ring'), 0.1);
     const job = (ranks: string): string => `allreduce 1 GB on placed(server, [${ranks}]) using ring`;
     await assertTime(`${job('0, 5')}\nbeside ${job('2, 3')}`, 0.1);
@@ -70,7 +70,7 @@ describe('two GPUs of a server without an NVLink', () => {
 });
 
 describe('random parts of a machine', () => {
-  itLong('are no faster than the links of their own GPUs allow', async () => {
+  it('are no faster than the links of their own GPUs allow', async () => {
     for (const seed of SEEDS) {
       const gpus = someGpus(seed, 0, 2 + (seed % 5));
       const reached = new Set([gpus[0]]);
@@ -91,7 +91,7 @@ describe('random parts of a machine', () => {
     }
   });
 
-  itLong('take about the same time on any rails', async () => {
+  it('take about the same time on any rails', async () => {
     for (const seed of SEEDS) {
       const machine = ['h100(4)', 'a100(4, nodesPerUnit: 2)', 'b200(4)', 'rtx4090(4)', 'mi300x(4)'][seed % 5];
       const size = ['1 GB', '8 MB', '1 kB', '128 MB'][seed % 4];
@@ -105,7 +105,7 @@ describe('random parts of a machine', () => {
 });
 
 describe('the spines between rails', () => {
-  itLong('let a round use as many NICs as its smallest node has', async () => {
+  it('let a round use as many NICs as its smallest node has', async () => {
     const senders = [...Array(32).keys()].filter((rank) => ![5, 7, 13, 16, 23, 24, 25, 26].includes(rank));
     await assertTime(roundOf('h100(4)', 32, senders, 'ring(channels: 5)'), (2 * 23) / 24 / (5 * 50), 0.03);
   });

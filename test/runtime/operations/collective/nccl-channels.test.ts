@@ -1,7 +1,6 @@
 /** The channels of `nccl`: limits, planes, and grids with a faster dimension. */
 import assert from 'node:assert/strict';
 import { FEW_CHANNELS } from '../../../../runtime/nccl/model/channel-limit.ts';
-import { itLong } from '../../../size.ts';
 import { assertTime, runOnServers } from './gpu-servers.ts';
 
 const hasNote = async (lines: string): Promise<boolean> =>
@@ -10,7 +9,7 @@ const hasNote = async (lines: string): Promise<boolean> =>
 const withPlanes = (count: number): string => `leafSpine(2, 4, 4, bandwidth: ${100 / count} GB/s, planes: ${count})`;
 
 describe('a limit on the channels of `nccl`', () => {
-  itLong('changes nothing on a full mesh if it is generous', async () => {
+  it('changes nothing on a full mesh if it is generous', async () => {
     for (const mesh of [
       'fullyConnected(4, bandwidth: 50 GB/s)',
       'fullyConnected(5, bandwidth: 50 GB/s)',
@@ -21,7 +20,7 @@ describe('a limit on the channels of `nccl`', () => {
     }
   });
 
-  itLong('has a note only if it would bind in reality', async () => {
+  it('has a note only if it would bind in reality', async () => {
     for (const machine of ['h100(1)', 'h100(128)']) {
       assert.ok(await hasNote(`allreduce 1 GB on ${machine} using nccl(channels: 8)`));
       assert.ok(!(await hasNote(`allreduce 1 GB on ${machine} using nccl(channels: 32)`)));
@@ -36,7 +35,7 @@ describe('a limit on the channels of `nccl`', () => {
 
 describe('the sends of `nccl`', () => {
   for (const line of ['sendrecv 1 GB', 'sendrecv [(0, 5, 1 GB), (0, 6, 300 MB)]', 'alltoall 1 GB']) {
-    itLong(`use four planes like one with their total bandwidth: ${line}`, async () => {
+    it(`use four planes like one with their total bandwidth: ${line}`, async () => {
       const { time } = await runOnServers(`${line} on ${withPlanes(1)} using nccl`);
       await assertTime(`${line} on ${withPlanes(4)} using nccl`, time);
     });
@@ -44,7 +43,7 @@ describe('the sends of `nccl`', () => {
 });
 
 describe('a faster dimension of a torus', () => {
-  itLong('costs `nccl` at most a tenth more time', async () => {
+  it('costs `nccl` at most a tenth more time', async () => {
     const runWith = (speed: number) =>
       runOnServers(`allreduce 1 MB on torus(3, 3, bandwidth: [25 GB/s, ${speed} GB/s], latency: 1 us) using nccl`);
     const even = await runWith(25);

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { resultOf, specOf } from './timed-text.ts';
 
 async function check(lines: string, ms: number, advice?: string, declarations = ''): Promise<void> {
@@ -22,14 +21,14 @@ const twoLevels = (mode: string): string => `algorithm pipelined(k: count, inner
 }`;
 
 describe('the order of messages', () => {
-  itLong('slows MultiTree if ranks run ahead', async () => {
+  it('slows MultiTree if ranks run ahead', async () => {
     const line = 'allreduce 36 MB on fatTree(6, bandwidth: 1 GB/s) using multitree';
     await check(line, 154.5, 'lockstep');
     await check(`${line}\n${LOCKSTEP}`, 82);
     await check('allreduce 16 MB on fatTree(4, bandwidth: 1 GB/s) using multitree', 30);
   });
 
-  itLong('gives the formula of a chain in lockstep, also on a fabric', async () => {
+  it('gives the formula of a chain in lockstep, also on a fabric', async () => {
     const line = 'allreduce 16 MB on switched(16, bandwidth: 1 GB/s) using chain(chunks: 256)';
     await check(line, 49.44, 'lockstep');
     await check(`${line}\n${LOCKSTEP}`, 33.75);
@@ -47,7 +46,7 @@ describe('the order of messages', () => {
     assert.rejects(specOf('', 'optimizer o() { schedule pipelined\nx = x - gradient }'), /only valid in an algorithm/));
 
   for (const inner of ['direct', 'ring', 'halvingDoubling']) {
-    itLong(`pipelines calls of ${inner} on request`, async () => {
+    it(`pipelines calls of ${inner} on request`, async () => {
       const line = (k: number): string =>
         `allreduce 16 MB on superpod(4, gpus: 4, bandwidth: 4 GB/s, networkBandwidth: 1 GB/s) using pipelined(${k}, ${inner})`;
       await check(line(1), 12, undefined, twoLevels('dataflow'));

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { pointMessages } from '../../../../runtime/operations/collective/point-messages.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { resultOf, specOf, timeOfLine } from './timed-text.ts';
 
 const TORUS = 'torus(4, 4, bandwidth: 16 GB/s)';
@@ -53,7 +53,7 @@ describe('placed jobs', () => {
     assert.ok(resultOf(spec).time >= 2 ** 30 / 50e9);
   });
 
-  itLong('avoid a broken cable only through their own GPUs', async () => {
+  it('avoid a broken cable only through their own GPUs', async () => {
     const broken = 'weakLink(placed(mi300x(1), [0, 1, 2]), 0, 1, 0)';
     const time = await timeOfLine(`allreduce 1 GB on ${broken} using treePacking`);
     // Rank 0 has one cable left, which must carry its whole buffer.

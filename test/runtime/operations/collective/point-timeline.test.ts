@@ -9,7 +9,6 @@ import { createPointRunner } from '../../../../runtime/operations/run-point.ts';
 import { stepTimeline } from '../../../../runtime/operations/step/step-timeline.ts';
 import { trainingCharts } from '../../../../runtime/operations/train/training-charts.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 
 const analyze = createAnalyzer(builtinCatalog);
 
@@ -62,7 +61,7 @@ describe('timeline of a point', () => {
 });
 
 describe('timeline of an algorithm that selects another one', () => {
-  itLong('is that of the selected algorithm, and takes the same time', async () => {
+  it('is that of the selected algorithm, and takes the same time', async () => {
     for (const algorithm of ['best', 'nccl']) {
       const text = `allreduce 64 KiB on superpod(2, bandwidth: 300 GB/s, networkBandwidth: 200 Gbps) using ${algorithm}\n  fidelity analytic`;
       const result = createPointRunner(builtinCatalog)(await specOf(text));

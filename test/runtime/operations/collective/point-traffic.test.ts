@@ -3,7 +3,6 @@ import { createAnalyzer } from '../../../../language/analyze.ts';
 import type { PointTraffic } from '../../../../runtime/api/point-details.ts';
 import { pointAnswer } from '../../../../runtime/operations/point-answer.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 
 const analyze = createAnalyzer(builtinCatalog);
 
@@ -25,7 +24,7 @@ describe('traffic of a point', () => {
     assert.ok(Math.abs(found.time - 14e-3) < 1e-12, String(found.time));
   });
 
-  itLong('is that of the algorithm that `best` selected for this size', async () => {
+  it('is that of the algorithm that `best` selected for this size', async () => {
     const lines = `allreduce size on torus(4, 4, bandwidth: 16 GB/s, latency: 1 us) using best
   vary size = [1 KiB, 64 MiB]`;
     const [small, large] = [await trafficOf(lines, { size: 1024 }), await trafficOf(lines, { size: 2 ** 26 })];

@@ -1,19 +1,18 @@
 /** Explicit channels take different rings and lanes on the NVLinks of a DGX-1V. */
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { assertTime, runOnServers } from './gpu-servers.ts';
 
 /** s of an all-reduce of 1 GB on this number of disjoint rings of single NVLinks. */
 const onRings = (count: number): number => (2 * 7) / 8 / (count * 25);
 
 describe('channels on a DGX-1V', () => {
-  itLong('fill as many of its six rings as they can', async () => {
+  it('fill as many of its six rings as they can', async () => {
     for (const count of [2, 3, 6, 12])
       await assertTime(`allreduce 1 GB on written using ring(channels: ${count})`, onRings(Math.min(6, count)));
     await assertTime('allreduce 1 GB on server using ring(channels: 6)', onRings(6));
   });
 
-  itLong('are searched on an imported server whose NVLinks form a grid', async () => {
+  it('are searched on an imported server whose NVLinks form a grid', async () => {
     await assertTime('allreduce 1 GB on fromFile("./p100.txt") using ring(channels: 4)', onRings(4));
     await assertTime(
       'allreduce 1 GB on placed(fromFile("./p100.txt"), [0, 1, 2, 3]) using ring(channels: 6)',
@@ -26,7 +25,7 @@ describe('channels on a DGX-1V', () => {
     assert.ok(time >= onRings(1) * 0.999);
   });
 
-  itLong('are an upper limit for `nccl`', async () => {
+  it('are an upper limit for `nccl`', async () => {
     const lineWith = (count: number): string =>
       `allreduce 1 GB on written using nccl(algorithm: Ring, channels: ${count})`;
     const { time } = await runOnServers(lineWith(0));

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { runText } from '../run-text.ts';
 import { resultOf, specOf, timeOfLine } from './timed-text.ts';
 
@@ -64,7 +63,7 @@ describe('uneven cables', () => {
     ['if i + j < 3 then 0.7 else 1', 0.7],
     ['0.7 + ((7 * i + 5 * j) mod 11) / 20', 0.7],
   ] as const) {
-    itLong(`leave a written torus its shape: ${speed}`, async () => {
+    it(`leave a written torus its shape: ${speed}`, async () => {
       for (const lines of ['', 'grid 4, 6 wraps']) {
         const time = await timeOf('net', 'bidirectionalRing', torusWith(speed, lines));
         assert(time < (1.001 * ringTime(24)) / 2 / slowestUsed, `${lines}: ${time}`);
@@ -73,7 +72,7 @@ describe('uneven cables', () => {
     });
   }
 
-  itLong('slow `treePacking` by no more than their factor', async () => {
+  it('slow `treePacking` by no more than their factor', async () => {
     const timeAt = (speed: number): Promise<number> =>
       timeOfLine(
         `allreduce 8 MB on weakLink(fullyConnected(6, bandwidth: 2 GB/s, latency: 1 us), 0, 1, ${speed}) using treePacking`,
@@ -105,7 +104,7 @@ describe('channels on planes', () => {
     assertClose(await timeOf(fabric(2), 'ring(channels: 2)\nroutes inOrder'), ringTime(16));
   });
 
-  itLong('leave `nccl` one ring under other routings', async () => {
+  it('leave `nccl` one ring under other routings', async () => {
     const timeWith = (channels: number): Promise<number> =>
       timeOf(fabric(4), `nccl(algorithm: Ring, channels: ${channels})\nroutes ecmp`);
     assertClose(await timeWith(0), await timeWith(1));
@@ -182,7 +181,7 @@ describe('channels on planes', () => {
     assertClose(await timeOf(job, 'direct'), (ringTime(8) * 4) / 7);
   });
 
-  itLong('multiply the bandwidth of `nccl`, also on rails', async () => {
+  it('multiply the bandwidth of `nccl`, also on rails', async () => {
     const rails = `topology rails(planes: count) {
       node gpu[4, 4]
       switch inner[4]

@@ -16,7 +16,7 @@ import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { comparisonText } from '../../../../runtime/report/explanation/comparison-text.ts';
 import { explanationText } from '../../../../runtime/report/explanation/explanation-text.ts';
 import { gapReason, missingSets, withRivalSets } from '../../../../runtime/report/explanation/gap-reason.ts';
-import { cases, itLong } from '../../../size.ts';
+import { cases } from '../../../size.ts';
 
 const [DECLARATIONS] = readFileSync('examples/bottleneck.syncline', 'utf8').split('\nexperiment ');
 const analyze = createAnalyzer(builtinCatalog);
@@ -132,7 +132,7 @@ describe('the explanation of a collective', () => {
     assert.match(await compared('allreduce 1 MB on h100(1)', 'nccl', 'ring'), /Only `nccl` includes the fitted costs/);
   });
 
-  itLong('blames idle NICs instead of fitted costs, and no cables that are barely used', async () => {
+  it('blames idle NICs instead of fitted costs, and no cables that are barely used', async () => {
     const text = await compared('allreduce 1 GB on h100(2)', 'ring', 'nccl');
     assert.match(text, /The gap comes from idle NICs.* `ring` sends through 2 of 16 NICs\.$/);
     assert.match(
@@ -228,7 +228,7 @@ describe('the explanation of a collective', () => {
     ],
   ];
   for (const [kind, body, from, to] of EDITS) {
-    itLong(`has the time of the edited file for ${kind}: ${body.replace('\n', ' ')}`, async () => {
+    it(`has the time of the edited file for ${kind}: ${body.replace('\n', ' ')}`, async () => {
       const found = await explained(body);
       assert.equal(found.time, await timeOf(body));
       assert.notEqual(changeOf(found, kind).gain, 0);
@@ -236,7 +236,7 @@ describe('the explanation of a collective', () => {
     });
   }
 
-  itLong('has the time of the edited file for each set of cables of a random tree', async () => {
+  it('has the time of the edited file for each set of cables of a random tree', async () => {
     const random = createStream(1, 0, 'trees');
     for (let round = 0; round < cases(48); round++) {
       const ranks = Array.from(
@@ -269,7 +269,7 @@ describe('the explanation of a collective', () => {
     }
   });
 
-  itLong('changes whole levels of a cluster with a closed form, and says what it cannot try', async () => {
+  it('changes whole levels of a cluster with a closed form, and says what it cannot try', async () => {
     const found = await explained('allreduce 1 GiB on h100(nodes: 64) using nccl');
     assert.deepEqual(
       found.untried.map(({ reason }) => reason),

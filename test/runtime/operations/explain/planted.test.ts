@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { bySize, itLong } from '../../../size.ts';
+import { bySize } from '../../../size.ts';
 import { plantedCases, SPEEDS } from './planted.ts';
 
 describe('planted bottlenecks', () => {
-  itLong('are named without other cables in at least 95 of 100 cases, with at most 16 simulations', () => {
+  it('are named without other cables in at least 95 of 100 cases, with at most 16 simulations', () => {
     const count = bySize({ reduced: 4, complete: 20, exhaustive: 400 });
     const found = SPEEDS.flatMap((speeds) => plantedCases(speeds, count, 2024));
     const wrong = found.filter(({ isRight }) => !isRight);

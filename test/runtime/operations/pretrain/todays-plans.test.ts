@@ -3,7 +3,6 @@
  */
 import assert from 'node:assert/strict';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 import { coveredRows } from '../../../validation/step-coverage.ts';
 import { LLAMA_8B, stepOf } from '../../workloads/pretraining/step-of.ts';
 import { runText } from '../run-text.ts';
@@ -21,25 +20,18 @@ describe('a plan', () => {
     near(step.dollarsHigh! / step.dollars!, step.daysHigh! / step.days!, 1e-12);
   });
 
-  itLong(
-    'states the error of the validation for its GPU generation, and none for fine-tuning or another architecture',
-    async () => {
-      const found = await runText(
-        'pretrain llama3_8b with how on h100(1)',
-        'vary how = [parallel(zero: 3), parallel(zero: 3, accelerator: b200), parallel(lora: 8), parallel(zero: 3, accelerator: mi300x)]',
-      );
-      const dense = coveredRows().filter(({ row }) => /^NVIDIA, dense|^MLPerf 4.1 GPT-3/.test(row.group));
-      for (const [i, architecture] of ['hopper', 'blackwell'].entries()) {
-        const own = dense.filter(({ step }) => step.gpu.architecture === architecture);
-        near(
-          found[i].stepError,
-          own.reduce((sum, { error }) => sum + Math.abs(Math.expm1(error)), 0) / own.length,
-          0.15,
-        );
-      }
-      assert.deepEqual([found[2].stepError, found[3].stepError], [null, null]);
-    },
-  );
+  it('states the error of the validation for its GPU generation, and none for fine-tuning or another architecture', async () => {
+    const found = await runText(
+      'pretrain llama3_8b with how on h100(1)',
+      'vary how = [parallel(zero: 3), parallel(zero: 3, accelerator: b200), parallel(lora: 8), parallel(zero: 3, accelerator: mi300x)]',
+    );
+    const dense = coveredRows().filter(({ row }) => /^NVIDIA, dense|^MLPerf 4.1 GPT-3/.test(row.group));
+    for (const [i, architecture] of ['hopper', 'blackwell'].entries()) {
+      const own = dense.filter(({ step }) => step.gpu.architecture === architecture);
+      near(found[i].stepError, own.reduce((sum, { error }) => sum + Math.abs(Math.expm1(error)), 0) / own.length, 0.15);
+    }
+    assert.deepEqual([found[2].stepError, found[3].stepError], [null, null]);
+  });
 
   it('computes as long as the layers of its model', async () => {
     const model = 'llama3_8b(context: 2048, accelerator: h100, precision: fp16)';
@@ -50,7 +42,7 @@ describe('a plan', () => {
     near(plan.stepTime, layers.stepTime!, 0.1);
   });
 
-  itLong('takes the same time for each of very many micro-batches', async () => {
+  it('takes the same time for each of very many micro-batches', async () => {
     const [few, many] = await runText(
       'pretrain llama3_70b with parallel(tensor: 8, pipeline: 2, batch: n) on h100(8)',
       'vary n = [40_000, 1e9]',

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
-import { cases, itLong } from '../../../size.ts';
+import { cases } from '../../../size.ts';
 import { runAllOnServers } from '../collective/gpu-servers.ts';
 
 const POD = 'superpod(2, 8, bandwidth: 100 GB/s, networkBandwidth: 10 GB/s)';
@@ -78,7 +78,7 @@ describe('the messages of a placed job', () => {
   });
 
   for (const [nth, [network, nRanks, line]] of NETWORKS.entries()) {
-    itLong(`take the same time in a training on ${network} ${line ?? ''}`, async () => {
+    it(`take the same time in a training on ${network} ${line ?? ''}`, async () => {
       const jobs: Job[] = [];
       for (let seed = 0; seed < cases(30); seed++) {
         const random = createStream(seed, nth, 'job');

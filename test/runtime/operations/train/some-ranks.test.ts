@@ -9,7 +9,7 @@ import { prepareNetwork } from '../../../../runtime/operations/prepare.ts';
 import { required } from '../../../../runtime/operations/train/network-history.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { SEED } from '../../../seeded.ts';
-import { cases, itLong, sample, sampleGenerated } from '../../../size.ts';
+import { cases, sample, sampleGenerated } from '../../../size.ts';
 import { assertNear } from '../../bodies/methods/run-file.ts';
 import { timesOf } from '../../training/clock/run-line.ts';
 import { resultOf, runCollective, specOf, timeOfLine } from '../collective/timed-text.ts';
@@ -69,7 +69,7 @@ describe('a mean among some workers', () => {
     });
   }
 
-  itLong('takes as long in disjoint blocks as the slowest of them as a placed job', async () => {
+  it('takes as long in disjoint blocks as the slowest of them as a placed job', async () => {
     for (const [network, nRanks, size, algorithm] of [
       ['h100(4)', 32, 8, 'nccl'],
       ['mi300x(2)', 16, 4, 'nccl'],
@@ -88,7 +88,7 @@ describe('a mean among some workers', () => {
 });
 
 describe('a placed job on unequal nodes', () => {
-  itLong('is about as fast as on nodes of the smallest size', async () => {
+  it('is about as fast as on nodes of the smallest size', async () => {
     for (const machine of ['h100', 'mi300x']) {
       for (const algorithm of ['nccl(algorithm: Ring)', 'ring(channels: 7)', 'nccl(algorithm: Tree)', 'hierarchical']) {
         const timeOn = (network: string) => timeOfLine(`allreduce 10 GB on ${network} using ${algorithm}`);
@@ -202,7 +202,7 @@ describe('a group takes as long as a placed job on its ranks, also with faults',
   for (const [nth, { text }] of sampleGenerated(topologies, { reduced: 2, complete: 2 }).entries()) {
     // The examples of machines have a single node.
     const healthy = text.replace(/\(1\)$/, '(3)');
-    itLong(`on ${healthy}`, async () => {
+    it(`on ${healthy}`, async () => {
       const { topology } = await specOf(`allreduce 1 GB on ${healthy} using ring`);
       const network = required(prepareNetwork(builtinCatalog, topology));
       const { nRanks } = network.shape;

@@ -8,7 +8,7 @@ import type { SummaryRecord } from '../../../../runtime/api/run.ts';
 import { createExperimentRun } from '../../../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { anyExperimentOf } from '../../../language/experiment-of.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 
 async function recordOf(line: string): Promise<SummaryRecord> {
   const record = createExperimentRun(await anyExperimentOf(`experiment e {\n${line}\n}`), builtinCatalog).recordAt(0);
@@ -149,7 +149,7 @@ describe('matrix products of an update', () => {
     assertClose(more, (2 * 5 * 32 * block) / 1e9);
   });
 
-  itLong('take longer on a site with more iterations or decompositions', async () => {
+  it('take longer on a site with more iterations or decompositions', async () => {
     const site = 'gradient: llama3_8b, site: h100(nodes: 1), division: parallel(zero: 3)';
     const rules = ['sgd(0.1)', 'shampoo(0.1)', 'shampoo(0.1, every: 1)', 'muon(0.02)', 'muon(0.02, iterations: 9)'];
     const times = await Promise.all(rules.map((rule) => timeOf(rule, site)));

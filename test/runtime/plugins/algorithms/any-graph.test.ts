@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { analyze } from '../../../language/marks.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { assertNear } from '../../bodies/methods/run-file.ts';
 
 const LINK = 'bandwidth: 1 GB/s, latency: 0 s';
@@ -82,7 +82,7 @@ const ALGORITHMS = builtinCatalog.kinds
   .map(({ examples }) => examples[0]);
 
 describe('algorithms on one-way links', () => {
-  itLong('reduce along the reversed graph', async () => {
+  it('reduce along the reversed graph', async () => {
     const searching = 'using alg vary alg = [multitree, synthesized]';
     await assertTimes(`reducescatter 20 MB on kautz ${searching}`, [5, 5]);
     await assertTimes(`allreduce 20 MB on kautz ${searching}`, [10, 10]);
@@ -96,7 +96,7 @@ describe('algorithms on one-way links', () => {
 });
 
 describe('algorithms on parallel cables', () => {
-  itLong('send each channel over its own cable', async () => {
+  it('send each channel over its own cable', async () => {
     await assertTimes('allreduce 8 MB on circle(2) using ring(channels: 2)', [7]);
     await assertTimes('allreduce 8 MB on star(k) using ring(channels: 2) vary k = [1, 2]', [14, 7]);
     await assertTimes('allreduce 8 MB on sites(k) using ring(channels: 2) vary k = [1, 2]', [14, 7], 0.01);

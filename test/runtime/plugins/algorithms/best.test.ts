@@ -3,7 +3,7 @@ import { createExperimentRun } from '../../../../runtime/operations/experiment-r
 import { best } from '../../../../runtime/plugins/algorithms/best.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { anyExperimentOf } from '../../../language/experiment-of.ts';
-import { itLong, sample, sampleGenerated } from '../../../size.ts';
+import { sample, sampleGenerated } from '../../../size.ts';
 import { topology } from '../topologies/topology.ts';
 
 /** Two nodes of eight A100 with a switch each, and two switches between them. */
@@ -61,7 +61,7 @@ describe('best', () => {
     ['pod', SUPERPOD],
   ].entries()) {
     for (const word of sampleGenerated(WORDS, STRIDES, turn)) {
-      itLong(`comes within 3 % of the lower bound of a large ${word} on ${name}`, async () => {
+      it(`comes within 3 % of the lower bound of a large ${word} on ${name}`, async () => {
         const experiment = await anyExperimentOf(
           `${declaration}\nexperiment e { ${word} 1 GiB on ${name} using best }`,
         );
@@ -82,7 +82,7 @@ describe('best', () => {
     2,
   ).entries()) {
     for (const word of sampleGenerated(words, STRIDES, turn)) {
-      itLong(`has a candidate within 3 % of the lower bound of a large ${word} on ${what}`, async () => {
+      it(`has a candidate within 3 % of the lower bound of a large ${word} on ${what}`, async () => {
         const text = `${declaration}\nexperiment e { ${word} 1 GiB on ${on} using ${algorithm} }`;
         const record = createExperimentRun(await anyExperimentOf(text), builtinCatalog).recordAt(0);
         assert(record.type === 'summary', JSON.stringify(record));
@@ -108,7 +108,7 @@ describe('best', () => {
     ],
     3,
   )) {
-    itLong(`finds a number of chunks as fast as ${other} for ${line}, and names it`, async () => {
+    it(`finds a number of chunks as fast as ${other} for ${line}, and names it`, async () => {
       const recordOf = async (algorithm: string) => {
         const experiment = await anyExperimentOf(`experiment e { ${line} using ${algorithm} }`);
         const record = createExperimentRun(experiment, builtinCatalog).recordAt(0);
@@ -121,7 +121,7 @@ describe('best', () => {
     });
   }
 
-  itLong('is never slower than other settings of the catalog', async () => {
+  it('is never slower than other settings of the catalog', async () => {
     const others = ['hierarchical(group: 8)', 'ring(channels: 8)', 'treePacking(chunks: 2)', 'synthesized', 'direct'];
     const experiment = await anyExperimentOf(`${A100}
       experiment e {

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { assertAllReduce, transfersOf } from '../../../conformance/reference-executor.ts';
-import { itLong } from '../../../size.ts';
 import { topology } from '../topologies/topology.ts';
 import { schedule, traffic } from './algorithm.ts';
 
@@ -47,7 +46,7 @@ describe('double binary tree', () => {
     );
   });
 
-  itLong('sends at least one message in every step, for any number of ranks', () => {
+  it('sends at least one message in every step, for any number of ranks', () => {
     for (let n = 2; n <= 300; n++) {
       for (const chunks of [1, 2]) {
         const trees = onRanks(n, chunks);

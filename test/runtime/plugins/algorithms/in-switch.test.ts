@@ -5,7 +5,6 @@ import { simulateAnalytic } from '../../../../runtime/engines/analytic.ts';
 import { addCable } from '../../../../runtime/networks/build/cable.ts';
 import { buildNetwork } from '../../../../runtime/networks/build/network-builder.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 import { topology } from '../topologies/topology.ts';
 import { schedule } from './algorithm.ts';
 import { assertTime, B, L, SIZES, time, timedNetwork } from './timed.ts';
@@ -54,7 +53,7 @@ describe('in-switch all-reduce', () => {
     assert(timeLowerBound(network, S) / found > 0.99);
   });
 
-  itLong('with `sums: fromRank` takes S / B (1 + 1 / n) with many chunks', () => {
+  it('with `sums: fromRank` takes S / B (1 + 1 / n) with many chunks', () => {
     for (const n of [2, 3, 8, 16, 32]) {
       const network = timedNetwork('switched', { nodes: n, inNetworkReduction: true });
       for (const c of [1, 7, 64]) {

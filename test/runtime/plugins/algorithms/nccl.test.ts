@@ -6,7 +6,7 @@ import type { KindValue } from '../../../../runtime/api/expr.ts';
 import { createAllReduceRunner } from '../../../../runtime/operations/collective/run-all-reduce.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { hasDefaults, withDefaults } from '../../../../runtime/sdk/testing/with-defaults.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { ncclCalibrated } from '../../../validation/nccl-calibrated.ts';
 import { onPublishedSpeeds } from '../../../validation/nccl-gathers.ts';
 import { ncclTime, publishedRows } from '../../nccl/model/nccl-published.ts';
@@ -36,12 +36,12 @@ const pod = (inNetworkReduction: boolean) =>
   });
 
 describe('selection of an algorithm as in NCCL', () => {
-  itLong('is within 10 % of published times from 64 KiB on, with published link speeds (geometric mean)', () => {
+  it('is within 10 % of published times from 64 KiB on, with published link speeds (geometric mean)', () => {
     const error = geometricMeanError(publishedRows.map((row) => ncclTime(row).time / row.measured));
     assert(error < 0.1, `found ${error}`);
   });
 
-  itLong('is within 10 % of the other rows of a system after calibration with two of its rows', () => {
+  it('is within 10 % of the other rows of a system after calibration with two of its rows', () => {
     const figures = ncclCalibrated.checks.flatMap((check) => check.run());
     const error = geometricMeanError(figures.map(({ ours, theirs }) => ours / theirs));
     assert(figures.length >= 35 && error < 0.1, `found ${error} in ${figures.length} rows`);
@@ -85,7 +85,7 @@ describe('selection of an algorithm as in NCCL', () => {
 });
 
 describe('the fastest algorithm of the catalog', () => {
-  itLong('has the time of the fastest algorithm, and its name', () => {
+  it('has the time of the fastest algorithm, and its name', () => {
     const algorithms = builtinCatalog.kinds.filter(
       (kind): kind is AlgorithmDescriptor => kind.category === 'algorithm' && hasDefaults(kind),
     );

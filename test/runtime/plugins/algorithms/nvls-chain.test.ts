@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { timeLowerBound } from '../../../../runtime/collectives/bounds/lower-bound.ts';
 import { proveAllReduce } from '../../../../runtime/collectives/proof/prove.ts';
 import { simulateAnalytic } from '../../../../runtime/engines/analytic.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { buildAlgorithm, buildTopology } from '../../collectives/schedule/built.ts';
 import { runText } from '../../operations/run-text.ts';
 
@@ -25,7 +25,7 @@ describe('reduction in the switches of a chain of nodes', () => {
     });
   }
 
-  itLong('is faster than the switches alone allow where the NICs have time left, and not than the lower bound', () => {
+  it('is faster than the switches alone allow where the NICs have time left, and not than the lower bound', () => {
     const { time, least } = timeOn('h100', { nodes: 2, networkBandwidth: 150 * GB }, 2048);
     assert(Math.abs(least / ((2 * 15 * S) / (16 * (2 * 450 + 150) * GB)) - 1) < 1e-9);
     assert(time > least && time < ((1 + 1 / 16) * S) / (450 * GB), `found ${time} s, at least ${least} s`);

@@ -1,7 +1,7 @@
 /** The costs on the pages of algorithms against runs with the default engine and arguments, also on odd numbers of ranks. */
 import assert from 'node:assert/strict';
 import { seededStream } from '../../../seeded.ts';
-import { cases, describeLong } from '../../../size.ts';
+import { cases } from '../../../size.ts';
 import { assertClose, range, run } from '../../networks/reading/tables.ts';
 
 /** B, B/s and s. */
@@ -10,7 +10,7 @@ const B = 10e9;
 const L = 1e-6;
 const LINKS = 'bandwidth: 10 GB/s, latency: 1 us';
 
-describeLong('the cost on the page', () => {
+describe('the cost on the page', () => {
   it('of `bruck` is its time on a switch, for any number of ranks', async () => {
     for (const n of range(19).map((nth) => nth + 2)) {
       // Two cables lie between two ranks.

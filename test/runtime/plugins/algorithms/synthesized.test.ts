@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { matchLinks } from '../../../../runtime/plugins/algorithms/synthesized/match-links.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 import { timeOfLine } from '../../operations/collective/timed-text.ts';
 import { topology } from '../topologies/topology.ts';
 import { schedule } from './algorithm.ts';
@@ -85,7 +84,7 @@ describe('synthesized all-reduce', () => {
     assert(faster < matchLinks(uneven, 2 ** 20, rule).time);
   });
 
-  itLong('is within 5 % of the 16.0 ms of TACOS on a mesh with slow columns', async () => {
+  it('is within 5 % of the 16.0 ms of TACOS on a mesh with slow columns', async () => {
     const mesh = 'mesh(10, 10, bandwidth: [12.5 GiB/s, 50 GiB/s], latency: 500 ns)';
     const found = await timeOfLine(`allgather 1 GiB on ${mesh} using synthesized`);
     assert(Math.abs(found / 16e-3 - 1) < 0.05, `found ${found}`);

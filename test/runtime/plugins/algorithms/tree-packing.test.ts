@@ -4,7 +4,7 @@ import { packTrees } from '../../../../runtime/collectives/trees/cables/pack-tre
 import { simulateAnalytic } from '../../../../runtime/engines/analytic.ts';
 import { buildNetwork } from '../../../../runtime/networks/build/network-builder.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { runText } from '../../operations/run-text.ts';
 import { topology } from '../topologies/topology.ts';
 import { schedule } from './algorithm.ts';
@@ -31,7 +31,7 @@ describe('tree packing', () => {
     assert.deepEqual([packed.trees.length, packed.shares], [7, 4]);
   });
 
-  itLong('reaches 97 % of the bandwidth bound on meshes and tori with default parameters', async () => {
+  it('reaches 97 % of the bandwidth bound on meshes and tori with default parameters', async () => {
     for (const grid of sample(['mesh(8, 8', 'torus(8, 8'], 2)) {
       const on = `${grid}, bandwidth: 16 GB/s, latency: 150 ns)`;
       const [{ efficiency }] = await runText(`allreduce 64 MiB on ${on} using treePacking`);
@@ -39,7 +39,7 @@ describe('tree packing', () => {
     }
   });
 
-  itLong('divides small messages into fewer chunks, which is faster', async () => {
+  it('divides small messages into fewer chunks, which is faster', async () => {
     const on = 'on mesh(8, 8, bandwidth: 16 GB/s, latency: 150 ns) using';
     const [[chosen], [fixed]] = [
       await runText(`allreduce 64 KiB ${on} treePacking`),
@@ -63,7 +63,7 @@ describe('tree packing', () => {
     assert(Math.abs(time('treePacking', network, { chunks: c, shares: 16 }, S) / expected - 1) < 1e-9);
   });
 
-  itLong('approaches the bandwidth bound of a mesh with many chunks', () => {
+  it('approaches the bandwidth bound of a mesh with many chunks', () => {
     const network = timedNetwork('mesh', { dims: [4, 4], latency: 0 });
     const efficiencies = [16, 64, 256, 1024].map(
       (chunks) => timeLowerBound(network, 2 ** 26) / time('treePacking', network, { chunks, shares: 16 }, 2 ** 26),

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { gridShape } from '../../../../runtime/networks/build/grid.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 import { schedule } from './algorithm.ts';
 import { B, time, timedNetwork } from './timed.ts';
 
@@ -30,7 +29,7 @@ describe('three overlapped trees', () => {
     }
   });
 
-  itLong('is slower than MultiTree up to 256 KiB, and faster for large messages', () => {
+  it('is slower than MultiTree up to 256 KiB, and faster for large messages', () => {
     const small = 2 ** 18;
     const large = 2 ** 26;
     const rule = { rule: 'untilStuck' };

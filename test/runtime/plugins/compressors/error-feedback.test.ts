@@ -5,7 +5,6 @@ import type { Problem } from '../../../../runtime/api/problem.ts';
 import { createStream, workerPurpose } from '../../../../runtime/base/random/random-stream.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { measureTraining } from '../../../../runtime/training/loop/measure-training.ts';
-import { itLong } from '../../../size.ts';
 import { optimizer } from '../optimizers/optimizer.ts';
 import { bound, withDefaults } from '../with-defaults.ts';
 
@@ -65,7 +64,7 @@ describe('error feedback', () => {
     assert(apart < 1e-5 && near < apart / 1000, `${apart} ${near}`);
   });
 
-  itLong('comes at least three times as near to the optimum with a tenth of the step size', () => {
+  it('comes at least three times as near to the optimum with a tenth of the step size', () => {
     const [large, small] = [0.02, 0.002].map((lr) => distanceAfter(20_000, ['signs', {}], true, lr));
     assert(small < large / 3, `${large} ${small}`);
   });

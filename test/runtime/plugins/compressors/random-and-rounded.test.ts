@@ -1,6 +1,5 @@
 /** Random compressors: compares mean and squared error with their formulas. */
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { compressor, minus, normal, squareOf } from './compressor.ts';
 
 const N_DRAWS = 4000;
@@ -19,7 +18,7 @@ function moments(name: string, given: Readonly<Record<string, number | string>>,
 }
 
 describe('qsgd', () => {
-  itLong('has the gradient as its mean, and the variance of its formula', () => {
+  it('has the gradient as its mean, and the variance of its formula', () => {
     const v = normal(100);
     const length = Math.sqrt(squareOf(v));
     for (const levels of [1, 4, 16]) {

@@ -4,7 +4,6 @@ import type { Dataset } from '../../../../runtime/api/oracles.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { DIGITS } from '../../../../runtime/plugins/datasets/generated/digit-pixels.ts';
 import { examplesOf } from '../../../conformance/example-values.ts';
-import { itLong } from '../../../size.ts';
 import { bound, withDefaults } from '../with-defaults.ts';
 
 function dataset(name: string, given: Readonly<Record<string, BoundValue>> = {}) {
@@ -83,7 +82,7 @@ describe('digits', () => {
 });
 
 describe('blobs', () => {
-  itLong('are normal clusters with deviation 1 around their centres', () => {
+  it('are normal clusters with deviation 1 around their centres', () => {
     const { train } = dataset('blobs', { samples: 9000, features: 2, classes: 3 });
     for (const c of [0, 1, 2]) {
       const rows = column(train, 0).filter((_, i) => train.labels[i] === c);
@@ -99,7 +98,7 @@ describe('blobs', () => {
 });
 
 describe('gaussianRegression', () => {
-  itLong('has features with decreasing variance', () => {
+  it('has features with decreasing variance', () => {
     const { train } = dataset('gaussianRegression', { samples: 20_000, features: 3, condition: 100 });
     for (const [j, expected] of [1, 0.1, 0.01].entries()) {
       assert(Math.abs(variance(column(train, j)) / expected - 1) < 0.05);

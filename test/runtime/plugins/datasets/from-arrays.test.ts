@@ -8,7 +8,6 @@ import { readArrays } from '../../../../runtime/base/files/arrays/read-arrays.ts
 import { withoutDetails } from '../../../../runtime/base/files/large-files.ts';
 import { unpack } from '../../../../runtime/base/files/unpack.ts';
 import { samplesOf } from '../../../../runtime/plugins/datasets/from-arrays/samples.ts';
-import { itLong } from '../../../size.ts';
 import { checked, samplesOf as samplesInText } from './data-file.ts';
 import { zip } from './zip.ts';
 
@@ -114,7 +113,7 @@ describe('fromArrays', () => {
   const inForms = (features: string, label: string): string =>
     `deepNetwork(data: fromArrays("./forms.npz", features: "${features}", label: "${label}"))`;
 
-  itLong('reads the orders, types and labels of NumPy alike', async () => {
+  it('reads the orders, types and labels of NumPy alike', async () => {
     const plain = await samplesInText(inForms('last', 'numbers'));
     assert.deepEqual(await samplesInText(inForms('first', 'onehot')), plain);
     assert.deepEqual(await samplesInText(inForms('fortran', 'words')), plain);

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import type { BoundKind } from '../../../../runtime/api/descriptor.ts';
 import type { Dataset } from '../../../../runtime/api/oracles.ts';
 import { normalEquations } from '../../../../runtime/plugins/problems/least-squares/normal-equations.ts';
-import { itLong } from '../../../size.ts';
 import { kindNamed, meanOver, type Named } from '../trained.ts';
 import { withTables } from '../with-tables.ts';
 
@@ -33,7 +32,7 @@ function kernelError(data: ReturnType<typeof tableOf>, given: Named[1], gamma: n
 
 describe('kernelFeatures', () => {
   for (const sampling of SAMPLINGS) {
-    itLong(`approximates the kernel of dense and sparse samples with ${sampling}`, () => {
+    it(`approximates the kernel of dense and sparse samples with ${sampling}`, () => {
       const sparse = kindNamed('dataset', ['fromLibsvm', { file: '0 1:1\n1 2:0.5 9:1\n0 1:0.5 9:0.2' }]);
       const tolerance = sampling === 'nystroem' ? 1e-6 : 0.06;
       assert.ok(kernelError(tableOf(TABLE), { sampling, features: 4001 }, 1 / 2) < tolerance);
@@ -56,7 +55,7 @@ describe('kernelFeatures', () => {
     assert.ok(Math.abs(product - Math.exp(-1.16 / 2)) < 0.12, `${product}`);
   });
 
-  itLong('fits a fast wave better with optimized than with plain features', () => {
+  it('fits a fast wave better with optimized than with plain features', () => {
     const points = Array.from({ length: 60 }, (_, i) => i / 18 - 1.7);
     const wave = tableOf(`x,y\n${points.map((x) => `${x},${Math.sin(5 * x)}`).join('\n')}`);
     const [plain, optimized] = ['plain', 'optimized'].map((sampling) =>

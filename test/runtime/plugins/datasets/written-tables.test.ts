@@ -6,7 +6,6 @@ import { readDataTable } from '../../../../runtime/base/index.ts';
 import type { Choice } from '../../../../runtime/plugins/datasets/from-csv/choice.ts';
 import { samplesIn } from '../../../../runtime/plugins/datasets/from-csv/samples.ts';
 import { schemaOf } from '../../../../runtime/plugins/datasets/from-csv/schema.ts';
-import { itLong } from '../../../size.ts';
 
 /** ` / ` separates the lines. */
 const choiceOf = (table: string, choice: Partial<Choice> = {}): Choice => ({
@@ -22,7 +21,7 @@ const headOf = (table: string, choice?: Partial<Choice>): string =>
     .join('|');
 
 describe('the cells of a table', () => {
-  itLong('are those that Papa Parse has written', () => {
+  it('are those that Papa Parse has written', () => {
     const piece = fc.constantFrom(
       'a',
       'b c',

@@ -3,7 +3,6 @@ import type { BoundValue } from '../../../../runtime/api/descriptor.ts';
 import type { RandomStream } from '../../../../runtime/api/random.ts';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 import { withDefaults } from '../with-defaults.ts';
 
 function delay(name: string, given: Readonly<Record<string, BoundValue>> = {}) {
@@ -44,36 +43,33 @@ describe('delays', () => {
     assert.equal(kind.build(values, largest)(0), bound);
   });
 
-  itLong(
-    'the mean iterate under momentum with geometric delays decays below the documented bound, and grows above it',
-    () => {
-      for (const [mu, mean] of [
-        [0.5, 0.1],
-        [0.5, 30],
-        [0.9, 300],
-        [0.95, 14],
-      ]) {
-        const q = mean / (1 + mean);
-        const bound = Math.min(((1 - mu) * (1 - mu * q)) / (mu * q), (2 * (1 + mu) * (1 + q)) / (1 - q));
-        for (const [gain, grows] of [
-          [0.95 * bound, false],
-          [1.05 * bound, true],
-        ] as const) {
-          let [before, here, late] = [1, 1, 1];
-          let [early, last] = [0, 0];
-          for (let step = 0; step < 60_000; step++) {
-            [before, here] = [here, (1 + mu) * here - mu * before - gain * late];
-            late = q * late + (1 - q) * here;
-            if (step < 20_000) early = Math.max(early, Math.abs(here));
-            if (step >= 40_000) last = Math.max(last, Math.abs(here));
-            if (Math.abs(here) < 1e100) continue;
-            last = Math.abs(here);
-            early = 1;
-            break;
-          }
-          assert.equal(last > early, grows, `mu = ${mu}, mean = ${mean}, gain = ${gain}: ${early} ${last}`);
+  it('the mean iterate under momentum with geometric delays decays below the documented bound, and grows above it', () => {
+    for (const [mu, mean] of [
+      [0.5, 0.1],
+      [0.5, 30],
+      [0.9, 300],
+      [0.95, 14],
+    ]) {
+      const q = mean / (1 + mean);
+      const bound = Math.min(((1 - mu) * (1 - mu * q)) / (mu * q), (2 * (1 + mu) * (1 + q)) / (1 - q));
+      for (const [gain, grows] of [
+        [0.95 * bound, false],
+        [1.05 * bound, true],
+      ] as const) {
+        let [before, here, late] = [1, 1, 1];
+        let [early, last] = [0, 0];
+        for (let step = 0; step < 60_000; step++) {
+          [before, here] = [here, (1 + mu) * here - mu * before - gain * late];
+          late = q * late + (1 - q) * here;
+          if (step < 20_000) early = Math.max(early, Math.abs(here));
+          if (step >= 40_000) last = Math.max(last, Math.abs(here));
+          if (Math.abs(here) < 1e100) continue;
+          last = Math.abs(here);
+          early = 1;
+          break;
         }
+        assert.equal(last > early, grows, `mu = ${mu}, mean = ${mean}, gain = ${gain}: ${early} ${last}`);
       }
-    },
-  );
+    }
+  });
 });

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { runEngine } from './engine.ts';
 
 const KiB = 1024;
 const tree = ['fatTree', { arity: 4, levels: 2 }] as const;
 
 describe('engine packet', () => {
-  itLong('simulates flits if that takes less than a second, otherwise packets, and reports which', () => {
+  it('simulates flits if that takes less than a second, otherwise packets, and reports which', () => {
     for (const [size, sharing] of [
       [32 * KiB, 'flit'],
       [4096 * KiB, 'packet'],
@@ -32,7 +31,7 @@ describe('engine packet', () => {
     }
   });
 
-  itLong('accepts delays for which the buffers hold more packets than the run has', () => {
+  it('accepts delays for which the buffers hold more packets than the run has', () => {
     const small = { payload: 1, flit: 1 };
     const each: Record<string, string | number>[] = [
       { headFlits: 5 },

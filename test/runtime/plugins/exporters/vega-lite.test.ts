@@ -4,7 +4,6 @@ import { gunzipSync } from 'node:zlib';
 import Ajv from 'ajv';
 import { SCHEMA, vegaLite as specificationOf } from '../../../../runtime/charts/files/vega-lite.ts';
 import { vegaLite } from '../../../../runtime/plugins/exporters/vega-lite.ts';
-import { itLong } from '../../../size.ts';
 import { reportOf } from '../../report/report-of.ts';
 import { sample } from './sample-report.ts';
 
@@ -16,7 +15,7 @@ describe('Vega-Lite', () => {
   const isValid = new Ajv({ strict: false, validateFormats: false, code: { optimize: false } }).compile(schema);
   const check = (text: string) => assert.ok(isValid(JSON.parse(text)), JSON.stringify(isValid.errors?.slice(0, 2)));
 
-  itLong('is valid by its published schema for every kind of chart', async () => {
+  it('is valid by its published schema for every kind of chart', async () => {
     const tuned = await reportOf(
       'train quadratic([c]) with m for 4 steps',
       'vary m = [sgd(lr), adam(lr)]',

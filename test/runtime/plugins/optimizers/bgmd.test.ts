@@ -12,7 +12,7 @@ import { createStream, workerPurpose } from '../../../../runtime/base/random/ran
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { measureTraining } from '../../../../runtime/training/loop/measure-training.ts';
 import { plainSource } from '../../../../runtime/training/methods/workers/plain-source.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { normalRows, type Rows } from '../aggregators/aggregator.ts';
 import { bound } from '../with-defaults.ts';
 import { assertClose, figuresOf, optimizer, QUADRATIC_FACTS } from './optimizer.ts';
@@ -242,22 +242,19 @@ describe('the memory of bgmd', () => {
     assert.deepEqual([bears({ memory: 'median', aggregator: krum }), bears({ aggregator: krum })], [7 / 20, 0]);
   });
 
-  itLong(
-    'is necessary for small blocks: 2 % of the coordinates train as well as all of them, but not without memory',
-    () => {
-      const relative = (given: Values) =>
-        metricsOf({
-          problem: ['quadratic', { dimension: 200, condition: 10, noise: 0.1 }],
-          optimizer: ['bgmd', { lr: 0.1, share: 0.02, ...given }],
-          workers: { count: 10 },
-          steps: 600,
-        }).distance! / Math.sqrt(200);
-      const rules: readonly Values[] = [{}, { memory: 'median' }, { memory: 'none' }, { share: 1 }];
-      const [mean, median, none, full] = rules.map(relative);
-      assert(Math.max(mean, median, full) < 0.03 && none > 0.3, `${[mean, median, none, full]}`);
-      assertClose([mean, median, full], [0.0189, 0.022, 0.0167], 0.005);
-    },
-  );
+  it('is necessary for small blocks: 2 % of the coordinates train as well as all of them, but not without memory', () => {
+    const relative = (given: Values) =>
+      metricsOf({
+        problem: ['quadratic', { dimension: 200, condition: 10, noise: 0.1 }],
+        optimizer: ['bgmd', { lr: 0.1, share: 0.02, ...given }],
+        workers: { count: 10 },
+        steps: 600,
+      }).distance! / Math.sqrt(200);
+    const rules: readonly Values[] = [{}, { memory: 'median' }, { memory: 'none' }, { share: 1 }];
+    const [mean, median, none, full] = rules.map(relative);
+    assert(Math.max(mean, median, full) < 0.03 && none > 0.3, `${[mean, median, none, full]}`);
+    assertClose([mean, median, full], [0.0189, 0.022, 0.0167], 0.005);
+  });
 });
 
 describe('the step size of bgmd', () => {
@@ -341,7 +338,7 @@ describe('bgmd under attack', () => {
 
   // The results for 20 % are claims of the example.
   for (const attack of sample(['bitFlip', 'additive'], 2)) {
-    itLong(`40 % ${attack} prevent training with SGD and with the mean memory, but not with the other methods`, () => {
+    it(`40 % ${attack} prevent training with SGD and with the mean memory, but not with the other methods`, () => {
       for (const rule of [sgd, paper]) assert(accuracy(attack, 0.4, rule, 2) <= 0.9);
       for (const rule of [whole, own, none, median]) assert(accuracy(attack, 0.4, rule, 2) >= 0.98);
     });
@@ -358,7 +355,7 @@ describe('bgmd under attack', () => {
     ] as const,
     5,
   )) {
-    itLong(`with 40 % backdoor labels, ${text} has an accuracy of ${expected} as in the reference, within 0.05`, () => {
+    it(`with 40 % backdoor labels, ${text} has an accuracy of ${expected} as in the reference, within 0.05`, () => {
       assertClose([accuracy('backdoor', 0.4, rule, 8)], [expected], 0.05);
     });
   }

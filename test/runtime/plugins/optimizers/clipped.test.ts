@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import type { Metrics } from '../../../../runtime/api/run.ts';
 import { labels } from '../../../language/editor/editor-harness.ts';
 import { expectIssues } from '../../../language/marks.ts';
-import { itLong } from '../../../size.ts';
 import { runText } from '../../operations/run-text.ts';
 
 const lossOf = async (sentence: string): Promise<number> => (await runText(`train ${sentence}`))[0].loss as number;
@@ -18,7 +17,7 @@ describe('clipped', () => {
     assert(Math.abs((await after(5)) - loss(0.7, 0.6)) < 1e-12);
   });
 
-  itLong('has no effect with a large norm, for each way in which optimizers get gradients', async () => {
+  it('has no effect with a large norm, for each way in which optimizers get gradients', async () => {
     for (const [problem, rule, rest] of [
       ['quadratic(noise: 0.1)', 'sgd(lr: 0.05)', 'across workers(3, compressor: topK(50%), errorFeedback: true)'],
       ['quadratic(noise: 0.1)', 'asyncMomentum(lr: 0.01, delay: 3)', ''],

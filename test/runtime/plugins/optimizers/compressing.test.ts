@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import type { Setting } from '../../../../runtime/api/method.ts';
 import { meanOfSenders } from '../../../../runtime/plugins/optimizers/de-mo/mean-of-senders.ts';
 import { analyze } from '../../../language/marks.ts';
-import { itLong } from '../../../size.ts';
 import { runText } from '../../operations/run-text.ts';
 
 const PROBLEM = 'softmaxRegression(iris, split: sorted, regularization: 0.1)';
@@ -54,7 +53,7 @@ describe('optimizers with their own compression', () => {
     assert(all.loss !== senders.loss && all.bytesSent === senders.bytesSent);
   });
 
-  itLong('`ef21` reaches the optimum of workers with different data, which plain error feedback does not', async () => {
+  it('`ef21` reaches the optimum of workers with different data, which plain error feedback does not', async () => {
     const [whole, changes, omitted] = await Promise.all([
       runOf('sgd(0.3)', '', 3000),
       runOf('ef21(sgd(0.3), topK(20%))', '', 3000),

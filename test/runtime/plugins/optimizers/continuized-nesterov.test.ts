@@ -7,7 +7,6 @@ import {
   convexShares,
   stronglyConvexShares,
 } from '../../../../runtime/plugins/optimizers/continuized-nesterov/mixing-between-jumps.ts';
-import { itLong } from '../../../size.ts';
 import { foundIn, kindNamed, meanOver, type Named, partsOf, trained } from '../trained.ts';
 import { withTables } from '../with-tables.ts';
 
@@ -60,7 +59,7 @@ describe('continuizedNesterov', () => {
     assert(Math.abs(1 - tau - x) < 1e-6 && tauZ === 0 && z === 0);
   });
 
-  itLong('the scaled error of the strongly convex regime is never above its bound', () => {
+  it('the scaled error of the strongly convex regime is never above its bound', () => {
     const bound = START + (MU / 2) * 20;
     for (const steps of [5, 20, 60, 150]) {
       const mean = meanOver(150, (repeat) => {
@@ -79,7 +78,7 @@ describe('continuizedNesterov', () => {
     assert(plain > 1e-5);
   });
 
-  itLong('the scaled error of the convex regime is never above its bound', () => {
+  it('the scaled error of the convex regime is never above its bound', () => {
     for (const steps of [5, 20, 60, 150]) {
       const mean = meanOver(150, (repeat) => {
         const { loss, flowTime } = trained(runs({ regime: 'convex' }), steps, { repeat }).metrics;
@@ -89,29 +88,26 @@ describe('continuizedNesterov', () => {
     }
   });
 
-  itLong(
-    'with multiplicative noise the error decreases at the guaranteed rate, much faster than with plain steps',
-    () => {
-      const data = kindNamed('dataset', ['gaussianRegression', { features: 8, condition: 100, samples: 200 }]);
-      const samples: Named = ['leastSquares', { data, batch: 1 }];
-      const parts = runs({ regime: 'multiplicativeNoise' }, samples);
-      const { sampling, strongConvexity } = parts.problem.descriptor.facts(parts.problem.values as never);
-      // 1/2 |x - x*|^2 + mu/2 |z - x*|^2_(H^-1), where mu H^-1 is at most 1.
-      const first = trained(parts, 1, { trace: { every: 1 } }).trace!.values.distance[0]!;
-      for (const steps of [200, 1000]) {
-        const scaled = meanOver(40, (repeat) => {
-          const { distance, flowTime, rate } = trained(parts, steps, { repeat }).metrics;
-          return (Math.exp(rate! * flowTime!) * distance! ** 2) / 2;
-        });
-        assert(scaled < first ** 2, `${steps}: ${scaled}`);
-      }
-      const rate = Math.sqrt(strongConvexity! / (sampling!.condition * sampling!.smoothness));
-      assert(Math.abs(trained(parts, 1).metrics.rate! - rate) < 1e-15);
-      const plain = trained(partsOf(samples, ['sgd', { lr: 1 / sampling!.smoothness }]), 2000).metrics.distance!;
-      const accelerated = trained(parts, 2000).metrics.distance!;
-      assert(accelerated < 1e-3 * plain, `${accelerated} against ${plain}`);
-    },
-  );
+  it('with multiplicative noise the error decreases at the guaranteed rate, much faster than with plain steps', () => {
+    const data = kindNamed('dataset', ['gaussianRegression', { features: 8, condition: 100, samples: 200 }]);
+    const samples: Named = ['leastSquares', { data, batch: 1 }];
+    const parts = runs({ regime: 'multiplicativeNoise' }, samples);
+    const { sampling, strongConvexity } = parts.problem.descriptor.facts(parts.problem.values as never);
+    // 1/2 |x - x*|^2 + mu/2 |z - x*|^2_(H^-1), where mu H^-1 is at most 1.
+    const first = trained(parts, 1, { trace: { every: 1 } }).trace!.values.distance[0]!;
+    for (const steps of [200, 1000]) {
+      const scaled = meanOver(40, (repeat) => {
+        const { distance, flowTime, rate } = trained(parts, steps, { repeat }).metrics;
+        return (Math.exp(rate! * flowTime!) * distance! ** 2) / 2;
+      });
+      assert(scaled < first ** 2, `${steps}: ${scaled}`);
+    }
+    const rate = Math.sqrt(strongConvexity! / (sampling!.condition * sampling!.smoothness));
+    assert(Math.abs(trained(parts, 1).metrics.rate! - rate) < 1e-15);
+    const plain = trained(partsOf(samples, ['sgd', { lr: 1 / sampling!.smoothness }]), 2000).metrics.distance!;
+    const accelerated = trained(parts, 2000).metrics.distance!;
+    assert(accelerated < 1e-3 * plain, `${accelerated} against ${plain}`);
+  });
 
   it('with additive noise the mean loss stays below sigma^2 / sqrt(mu L) in the end', () => {
     const noisy: Named = ['quadratic', { dimension: 20, condition: KAPPA, noise: 0.1 }];

@@ -3,7 +3,6 @@
  * definition.
  */
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { complete, line, ring } from '../../training/methods/gossip/graphs.ts';
 import { begun, foundIn, type Named, partsOf, trained } from '../trained.ts';
 
@@ -14,30 +13,27 @@ const distanceOf = (optimizer: Named[1], graph = ring(8), steps = 4000, game = H
   trained(partsOf(game, ['dadam3', optimizer], graph), steps).metrics.distance!;
 
 describe('dadam3', () => {
-  itLong('without scaling the bias decreases with the rounds of gossip, and is zero on a complete graph', () => {
+  it('without scaling the bias decreases with the rounds of gossip, and is zero on a complete graph', () => {
     const plain = { lr: 0.05, secondMoment: 'none' };
     const [once, often, all] = [distanceOf(plain), distanceOf({ ...plain, rounds: 6 }), distanceOf(plain, complete(8))];
     assert(once > 2 * often && often > 1e-5 && all < 1e-10, `${once} ${often} ${all}`);
   });
 
-  itLong(
-    'scaling by local second moments causes a bias, which remains with small steps and on a complete graph',
-    () => {
-      const biased = [
-        distanceOf({ lr: 0.02 }),
-        distanceOf({ lr: 0.02 }, complete(8)),
-        distanceOf({ lr: 0.002 }, ring(8), 20_000),
-      ];
-      for (const [i, shared] of [
-        distanceOf({ lr: 0.02, secondMoment: 'shared' }),
-        distanceOf({ lr: 0.02, secondMoment: 'shared' }, complete(8)),
-        distanceOf({ lr: 0.002, secondMoment: 'shared' }, ring(8), 20_000),
-      ].entries()) {
-        assert(biased[i] > 0.1);
-        assert(shared < 0.1 * biased[i], `${shared} against ${biased[i]}`);
-      }
-    },
-  );
+  it('scaling by local second moments causes a bias, which remains with small steps and on a complete graph', () => {
+    const biased = [
+      distanceOf({ lr: 0.02 }),
+      distanceOf({ lr: 0.02 }, complete(8)),
+      distanceOf({ lr: 0.002 }, ring(8), 20_000),
+    ];
+    for (const [i, shared] of [
+      distanceOf({ lr: 0.02, secondMoment: 'shared' }),
+      distanceOf({ lr: 0.02, secondMoment: 'shared' }, complete(8)),
+      distanceOf({ lr: 0.002, secondMoment: 'shared' }, ring(8), 20_000),
+    ].entries()) {
+      assert(biased[i] > 0.1);
+      assert(shared < 0.1 * biased[i], `${shared} against ${biased[i]}`);
+    }
+  });
 
   it('workers with the same game converge to the equilibrium', () => {
     const game: Named = ['minMax', { couplings: [1, 0.5], convexity: 0.5, concavity: 0.5 }];

@@ -6,7 +6,6 @@ import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { measureTraining } from '../../../../runtime/training/loop/measure-training.ts';
 import { startTraining } from '../../../../runtime/training/loop/start-training.ts';
 import { fitFindings } from '../../../../runtime/training/methods/check-fit.ts';
-import { itLong } from '../../../size.ts';
 import { group } from '../groups/group.ts';
 import { bound } from '../with-defaults.ts';
 import { optimizer } from './optimizer.ts';
@@ -34,22 +33,19 @@ const ebm = (given: Values) => ({
 });
 
 describe('ebm', () => {
-  itLong(
-    'contrastive divergence with an equivariant sampler finds a theta of 0.6 to 1.3 in 400 updates; 1 is correct',
-    () => {
-      for (const seed of [1, 2]) {
-        const { theta, diverged } = measureTraining(
-          { problem: SCALED, optimizer: ebm({}) },
-          { steps: 400 },
-          { seed },
-        ).metrics;
-        assert.equal(diverged, 0);
-        assert(theta! > 0.6 && theta! < 1.3, `${theta}`);
-      }
-    },
-  );
+  it('contrastive divergence with an equivariant sampler finds a theta of 0.6 to 1.3 in 400 updates; 1 is correct', () => {
+    for (const seed of [1, 2]) {
+      const { theta, diverged } = measureTraining(
+        { problem: SCALED, optimizer: ebm({}) },
+        { steps: 400 },
+        { seed },
+      ).metrics;
+      assert.equal(diverged, 0);
+      assert(theta! > 0.6 && theta! < 1.3, `${theta}`);
+    }
+  });
 
-  itLong('with a network reduces the divergence from the density; exact gradients reduce it further', () => {
+  it('with a network reduces the divergence from the density; exact gradients reduce it further', () => {
     const network = problem('energyNetwork', { of: FOUR, hidden: 8, group: C4, grid: 24 });
     const adam = rule('adam', { lr: 0.02 });
     const parts = { problem: network, optimizer: ebm({ rule: adam, sampler: sampler({ lr: 5, bandwidth: 0.3 }) }) };
@@ -87,7 +83,7 @@ describe('ebm', () => {
     assert(Math.abs(after(0.25) - 0.25) < 0.06);
   });
 
-  itLong('measures the difference of energy between particles and true samples', () => {
+  it('measures the difference of energy between particles and true samples', () => {
     const contrast = (steps: number) =>
       measureTraining({ problem: SCALED, optimizer: ebm({}) }, { steps }, { seed: 1 }).metrics.contrast;
     assert.equal(contrast(0), null);

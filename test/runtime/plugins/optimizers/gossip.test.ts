@@ -6,7 +6,7 @@ import type { Graph } from '../../../../runtime/api/graph.ts';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { createEdgeClock, type EdgeClock } from '../../../../runtime/training/methods/gossip/edge-clock.ts';
 import { createGraph } from '../../../../runtime/training/methods/gossip/graph-of.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { complete, grid, line, ring } from '../../training/methods/gossip/graphs.ts';
 import { begun, foundIn, meanOver, type Named, partsOf, trained } from '../trained.ts';
 
@@ -77,7 +77,7 @@ describe('gossip', () => {
       }
     });
 
-    itLong(`${name}: on a complete graph the expected error after k rings is (1 - 1 / (n - 1))^k`, () => {
+    it(`${name}: on a complete graph the expected error after k rings is (1 - 1 / (n - 1))^k`, () => {
       const [n, k, repeats] = [6, 5, 800];
       const errors = Array.from(
         { length: repeats },

@@ -7,7 +7,7 @@ import { implicitRegularizer } from '../../../../runtime/plugins/optimizers/labe
 import { measureTraining } from '../../../../runtime/training/loop/measure-training.ts';
 import { startTraining, type TrainingParts } from '../../../../runtime/training/loop/start-training.ts';
 import { boundsOf } from '../../../../runtime/training/methods/measured-figures.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { bound, withDefaults } from '../with-defaults.ts';
 import { figuresOf, OPAQUE_FACTS, optimizer, type Values } from './optimizer.ts';
 
@@ -127,7 +127,7 @@ describe('labelNoise', () => {
     }
   });
 
-  itLong('is n times slower with a batch of n samples or with n workers, within 3 %', () => {
+  it('is n times slower with a batch of n samples or with n workers, within 3 %', () => {
     const settings = { lr: 0.05, sigma: 0.01 };
     const alone = decayRate(settings, 100_000);
     for (const n of [2, 4]) {

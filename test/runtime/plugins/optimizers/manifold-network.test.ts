@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import type { BoundValue } from '../../../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { measureTraining } from '../../../../runtime/training/loop/measure-training.ts';
-import { itLong } from '../../../size.ts';
 import { bound } from '../with-defaults.ts';
 import { optimizer } from './optimizer.ts';
 
@@ -25,17 +24,14 @@ const accuracy = (network: Values, settings: Values, epochs: number, seed = 1): 
   trained(network, settings, epochs, seed).metrics.testAccuracy!;
 
 describe('manifoldNetwork', () => {
-  itLong(
-    'reaches an accuracy of 0.93 in two epochs on blobs; ridge regression without a hidden layer is better',
-    () => {
-      const blobs = data('blobs', { samples: 400, testSamples: 300, features: 64, classes: 10, separation: 0.7 });
-      const found = [1, 2, 3].map((seed) => accuracy({ widths: [64, 32], data: blobs }, {}, 2, seed));
-      for (const share of found) assert(share >= 0.93, `${found}`);
-      assert(accuracy({ data: blobs }, { decision: 'ridge' }, 1) > Math.max(...found));
-    },
-  );
+  it('reaches an accuracy of 0.93 in two epochs on blobs; ridge regression without a hidden layer is better', () => {
+    const blobs = data('blobs', { samples: 400, testSamples: 300, features: 64, classes: 10, separation: 0.7 });
+    const found = [1, 2, 3].map((seed) => accuracy({ widths: [64, 32], data: blobs }, {}, 2, seed));
+    for (const share of found) assert(share >= 0.93, `${found}`);
+    assert(accuracy({ data: blobs }, { decision: 'ridge' }, 1) > Math.max(...found));
+  });
 
-  itLong('on digits is less accurate than ridge regression, and more accurate than its last layer alone', () => {
+  it('on digits is less accurate than ridge regression, and more accurate than its last layer alone', () => {
     const digits = data('digits');
     const network = [1, 2, 3].reduce(
       (sum, seed) => sum + accuracy({ widths: [64, 32], data: digits }, {}, 2, seed) / 3,
@@ -46,7 +42,7 @@ describe('manifoldNetwork', () => {
     assert(network > 0.7 && ridge > network && network > alone, `${network}, ${ridge}, ${alone}`);
   });
 
-  itLong('learns with four hidden layers', () => {
+  it('learns with four hidden layers', () => {
     const values = trained({ widths: [64, 64, 64, 32], data: data('digits') }, {}, 3, 1, true).trace!.values;
     for (const share of values.testAccuracy.slice(1)) assert(share! > 0.6, `${values.testAccuracy}`);
   });

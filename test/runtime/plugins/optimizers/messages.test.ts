@@ -5,7 +5,6 @@
 import assert from 'node:assert/strict';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { analyze } from '../../../language/marks.ts';
-import { itLong } from '../../../size.ts';
 import { runText } from '../../operations/run-text.ts';
 import { bound } from '../with-defaults.ts';
 import { C, complete, H, largestGap, matrixOf, N, optimizerRunOf, ring } from './quadratic-team.ts';
@@ -93,7 +92,7 @@ describe('messages of workers with their own iterates', () => {
     }
   });
 
-  itLong('every compressor converges with gossip and error feedback, without a consensus step', async () => {
+  it('every compressor converges with gossip and error feedback, without a consensus step', async () => {
     const compressors = ['topK(share: 0.05)', 'randomK(share: 0.1)', 'signs', 'qsgd(levels: 1)', 'powerSgd'];
     for (const one of compressors) {
       const [{ loss }] = await runText(
@@ -104,7 +103,7 @@ describe('messages of workers with their own iterates', () => {
     }
   });
 
-  itLong('compressed averages take less time', async () => {
+  it('compressed averages take less time', async () => {
     const run = async (rule: string, compressor: string, network: string) =>
       (
         await runText(

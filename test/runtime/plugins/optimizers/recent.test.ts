@@ -6,7 +6,6 @@
 import assert from 'node:assert/strict';
 import type { BoundValue } from '../../../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 import { runText } from '../../operations/run-text.ts';
 import { bound } from '../with-defaults.ts';
 import { assertClose, bowl, courseOn, optimizer, weightsAfter } from './optimizer.ts';
@@ -85,7 +84,7 @@ describe('optimizers of recent years', () => {
     );
   });
 
-  itLong('train a network, also as the optimizer of each worker', async () => {
+  it('train a network, also as the optimizer of each worker', async () => {
     for (const rule of [
       'muon(lr: 0.1)',
       'scheduleFree(lr: 0.05)',

@@ -5,7 +5,6 @@ import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { measureTraining } from '../../../../runtime/training/loop/measure-training.ts';
 import { startTraining } from '../../../../runtime/training/loop/start-training.ts';
 import { fitFindings } from '../../../../runtime/training/methods/check-fit.ts';
-import { itLong } from '../../../size.ts';
 import { group } from '../groups/group.ts';
 import { bound } from '../with-defaults.ts';
 import { optimizer } from './optimizer.ts';
@@ -26,21 +25,18 @@ const run = (density: string, given: Values, sampler: Values, steps: number, see
 const mean = (values: readonly number[]) => values.reduce((a, b) => a + b, 0) / values.length;
 
 describe('svgd', () => {
-  itLong(
-    'on circles 20 particles with an equivariant kernel fit the spread better than 80 with the plain kernel',
-    () => {
-      const gap = (sampler: Values) =>
-        mean(
-          [1, 2].map((seed) => {
-            const m = run('circles', { start: 'uniform', spread: 8 }, { bandwidth: 0.1, ...sampler }, 1500, seed);
-            return Math.abs(m.logDensity! - m.expectedLogDensity!);
-          }),
-        );
-      const few = gap({ lr: 5, particles: 20, kernel: 'equivariant', group: SO2 });
-      assert(few < gap({ lr: 0.5, particles: 20 }));
-      assert(few < gap({ lr: 0.5, particles: 80 }));
-    },
-  );
+  it('on circles 20 particles with an equivariant kernel fit the spread better than 80 with the plain kernel', () => {
+    const gap = (sampler: Values) =>
+      mean(
+        [1, 2].map((seed) => {
+          const m = run('circles', { start: 'uniform', spread: 8 }, { bandwidth: 0.1, ...sampler }, 1500, seed);
+          return Math.abs(m.logDensity! - m.expectedLogDensity!);
+        }),
+      );
+    const few = gap({ lr: 5, particles: 20, kernel: 'equivariant', group: SO2 });
+    assert(few < gap({ lr: 0.5, particles: 20 }));
+    assert(few < gap({ lr: 0.5, particles: 80 }));
+  });
 
   it('measures the norm of its last directions and the bandwidth', () => {
     const still = run('gaussianMixture', {}, { lr: 0.1 }, 0);
@@ -73,7 +69,7 @@ describe('svgd', () => {
     assert.deepEqual(optimizer('svgd', sampler).facts.needs, ['samples']);
   });
 
-  itLong('runs with settings very different from the paper', () => {
+  it('runs with settings very different from the paper', () => {
     const twelve = group('cyclic', { order: 12 }).bound;
     const both = group('product', { first: C4, second: group('permutations', { points: 4 }).bound }).bound;
     for (const [density, given, sampler] of [

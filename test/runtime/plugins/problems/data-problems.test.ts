@@ -5,7 +5,6 @@ import type { BoundValue } from '../../../../runtime/api/descriptor.ts';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { measureTraining } from '../../../../runtime/training/loop/measure-training.ts';
-import { itLong } from '../../../size.ts';
 import { bound, withDefaults } from '../with-defaults.ts';
 import { problem } from './problem.ts';
 
@@ -214,7 +213,7 @@ describe('twoLayerNetwork', () => {
       assert(Math.abs(g - 12 * mean.gradientAt(x).mean[i]) < 1e-12);
   });
 
-  itLong('learns digits', () => {
+  it('learns digits', () => {
     const ofDigits = { data: data('digits'), hidden: 16, activation: 'relu', batch: 32 };
     const { testAccuracy } = trained('twoLayerNetwork', ofDigits, 'adam', { lr: 0.01 }, 400);
     assert(testAccuracy! > 0.85, `${testAccuracy}`);

@@ -7,7 +7,6 @@ import { createWorkspace } from '../../../../runtime/base/vector/workspace.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createScore } from '../../../../runtime/plugins/problems/gan/score.ts';
 import { chainOf } from '../../../../runtime/training/neural/chain.ts';
-import { itLong } from '../../../size.ts';
 import { runText } from '../../operations/run-text.ts';
 import { bound } from '../with-defaults.ts';
 
@@ -76,7 +75,7 @@ describe('gan', () => {
     assert.deepEqual(scoreOf(0, 0, 0, 0), { distance: 1, balance: 0 });
   });
 
-  itLong('learns from both classes with Adam', async () => {
+  it('learns from both classes with Adam', async () => {
     const [run] =
       await runText(`train gan([dense(8, 32, biases: true), activation, dense(32, 49, biases: true), activation(sigmoid)],
       discriminator: [dense(49, 32, biases: true), activation, dense(32, 1, biases: true)], data: prepared(digits, classes: [0, 1]), noise: 8)

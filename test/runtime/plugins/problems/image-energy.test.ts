@@ -4,7 +4,6 @@ import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { rotatedPlaces } from '../../../../runtime/plugins/problems/image-energy/energy.ts';
 import { imageEnergy } from '../../../../runtime/plugins/problems/image-energy.ts';
 import { examplesOf } from '../../../../runtime/sdk/testing/example-values.ts';
-import { itLong } from '../../../size.ts';
 import { runText } from '../../operations/run-text.ts';
 
 const STEP = 1e-5;
@@ -51,7 +50,7 @@ describe('imageEnergy', () => {
     }
   });
 
-  itLong('learns to tell a digit from others', async () => {
+  it('learns to tell a digit from others', async () => {
     const [before, , ...after] = await runText(
       `train imageEnergy([dense(49, 16, biases: true), activation(tanh), dense(16, 1)], data: prepared(digits, classes: [0]),
         others: prepared(digits, classes: [1, 4, 7])) with rule for n steps`,

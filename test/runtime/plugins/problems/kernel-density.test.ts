@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { createEstimate } from '../../../../runtime/plugins/problems/kernel-density/estimate.ts';
-import { itLong } from '../../../size.ts';
 import { assertNear } from '../../bodies/methods/run-file.ts';
 import { withTables } from '../with-tables.ts';
 
@@ -45,14 +44,14 @@ describe('kernelDensity', () => {
     assertNear(draws.reduce((sum, [u]) => sum + u * u, 0) / draws.length, 1.25, 'variance', 0.04);
   });
 
-  itLong('has the divergence of two separated components from their fitted normal density', async () => {
+  it('has the divergence of two separated components from their fitted normal density', async () => {
     const { rows } = await reportOf(
       training(`energyNetwork(kernelDensity(${table('pair', ', standardized: false')}, 0.5), 1)`),
     );
     assertNear(Number(rows[0].normalDivergence), Math.log(1 + (2.5 / 0.5) ** 2) / 2 - Math.LN2, 'divergence', 1e-3);
   });
 
-  itLong('lets ebm beat a fitted normal density on two moons', async () => {
+  it('lets ebm beat a fitted normal density on two moons', async () => {
     const model = `energyNetwork(kernelDensity(${table('moons')}), base: 1.2, grid: 40)`;
     const { rows, answer, charts, notes } = await reportOf(
       training(model, 'ebm(adam(0.1, schedule: cosine), svgd(0.3, 24), sweeps: 5) for 400 steps'),
@@ -81,7 +80,7 @@ describe('kernelDensity', () => {
     }
   });
 
-  itLong('reports only a group that the distribution of the samples lacks', async () => {
+  it('reports only a group that the distribution of the samples lacks', async () => {
     const density = `kernelDensity(${table('moons')})`;
     for (const [group, codes] of [
       ['cyclic(2)', []],
@@ -106,7 +105,7 @@ describe('kernelDensity', () => {
     assert.equal(guessed?.fixes?.[0].replacement, 'fromCsv("./moons.csv", labels: none)');
   });
 
-  itLong('is the fix for a data set in place of a density', async () => {
+  it('is the fix for a data set in place of a density', async () => {
     const EBM = 'ebm(adam(0.01), svgd(0.1)) for 1 steps';
     const places = [
       training('energyNetwork(DATA)', EBM),

@@ -5,7 +5,6 @@ import type { Problem, ProblemDescriptor } from '../../../../runtime/api/problem
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { analyze } from '../../../language/marks.ts';
-import { itLong } from '../../../size.ts';
 import { runText } from '../../operations/run-text.ts';
 import { bound } from '../with-defaults.ts';
 
@@ -71,7 +70,7 @@ describe('network', () => {
     assert.notDeepEqual(random.subarray(0, 24), plain.subarray(0, 24));
   });
 
-  itLong('learns digits with a convolution, in single and in double precision', async () => {
+  it('learns digits with a convolution, in single and in double precision', async () => {
     const runs = await runText(
       `train network([convolution(3, channels: 1, filters: 8, input: 7, biases: true), activation, pooling, dense(32, 10, biases: true)], data: digits, batch: 32, precision: p)
         with adam(lr: 0.01) for 600 steps`,
@@ -81,7 +80,7 @@ describe('network', () => {
     assert(Math.abs(runs[0].loss! / runs[1].loss! - 1) < 0.1);
   });
 
-  itLong('learns a text by characters', async () => {
+  it('learns a text by characters', async () => {
     const text = 'the quick brown fox jumps over the lazy dog. '.repeat(60);
     const file = bound(builtinCatalog.find('dataset', 'fromText')!, { file: text, context: 16 });
     const positions = 16;
@@ -106,7 +105,7 @@ describe('network', () => {
     assert(lossOf() < 1, `${lossOf()}`);
   });
 
-  itLong('trains with 4 workers of 4 samples as with one of 16', async () => {
+  it('trains with 4 workers of 4 samples as with one of 16', async () => {
     const layers = 'convolution(3, 1, 4, input: 7), normalization(4, groups: 2), activation, dense(100, 10)';
     const lossesOf = async (samples: string) => {
       const train = `train network([${layers}], ${samples}, precision: double) with adam(0.01) across workers(n) for 50 steps`;
@@ -139,7 +138,7 @@ describe('network', () => {
     ]);
   });
 
-  itLong('gives its compute time and its layers to the clock', async () => {
+  it('gives its compute time and its layers to the clock', async () => {
     const text = `train network([dense(49, 1000), activation, dense(1000, 10)], data: digits, batch: 32) with sgd(0.1)
       across workers(4, accelerator: throughput(10 GFLOP/s, efficiency: 100%, samples: 32)) on switched(4, bandwidth: 100 MB/s) using ring for 10 steps`;
     const [whole] = await runText(text);

@@ -5,7 +5,6 @@ import type { RandomStream } from '../../../../runtime/api/random.ts';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { locatedField } from '../../../../runtime/plugins/problems/posterior/located-field.ts';
 import { notesOnSpread } from '../../../../runtime/plugins/problems/posterior/spread.ts';
-import { itLong } from '../../../size.ts';
 import { assertNear, issuesOfTraining, trainEach } from '../../bodies/methods/run-file.ts';
 import { withTables } from '../with-tables.ts';
 
@@ -29,7 +28,7 @@ function assertMoments(
 }
 
 describe('posterior', () => {
-  itLong('lets svgd sample a written loss', async () => {
+  it('lets svgd sample a written loss', async () => {
     const [{ rows, notes }] = await trainEach(BENT, 'train posterior(mine) with rule for 600 steps', ['svgd(0.5)']);
     // p[1] is half the square of a standard normal number, plus another one.
     assertMoments(rows, [0, 0.5], [1, 1.5]);
@@ -37,7 +36,7 @@ describe('posterior', () => {
     assert.match(notes[0], /^the posterior multiplies the loss by 1,/);
   });
 
-  itLong('gives a written Metropolis sampler the scaled loss with the prior, also from a function', async () => {
+  it('gives a written Metropolis sampler the scaled loss with the prior, also from a function', async () => {
     const declarations = `${written('sum((p - 2) ^ 2) / 2')}
       fn target(s: positive) = posterior(mine, prior: 0.5, scale: s)
       optimizer metropolis {
@@ -49,7 +48,7 @@ describe('posterior', () => {
     assertMoments(rows, [1.5, 1.5], [1 / 16, 1 / 16]);
   });
 
-  itLong('matches Bayesian linear regression with 31 weights, but only with the wide kernel', async () => {
+  it('matches Bayesian linear regression with 31 weights, but only with the wide kernel', async () => {
     const random = createStream(1, 0, 'table');
     const table = Array.from({ length: 120 }, () =>
       Array.from({ length: 32 }, () => Number(random.normal().toFixed(3))),
@@ -71,7 +70,7 @@ describe('posterior', () => {
     assert.deepEqual(isNoted, [false, true]);
   });
 
-  itLong('suggests the scale of a regression whose noise variance is not 1', async () => {
+  it('suggests the scale of a regression whose noise variance is not 1', async () => {
     const { reportOf } = withTables({ 't.csv': 'a,y\n1,10.5\n1,-9.5\n-1,9.5\n-1,-10.5' });
     const notesWith = async (more: string): Promise<string> => {
       const problem = `posterior(leastSquares(fromCsv("./t.csv", judged: 0))${more})`;
@@ -116,7 +115,7 @@ describe('posterior', () => {
       return samples.filter((sample) => notesOnSpread(sample, gradient).length > 0).length / nTrials;
     }
 
-    itLong('appears for less than 2 % of exact samples', () => {
+    it('appears for less than 2 % of exact samples', () => {
       for (const [i, target] of [normal(1), normal(2), normal(31), bent, twoModes].entries()) {
         for (const size of [2, 5, 10, 20, 50]) {
           const rate = rateOfNotes(target, size, 500);
@@ -139,7 +138,7 @@ describe('posterior', () => {
       ['vary lr = [1e-6, 2e-6]\nminimize abs(spreadRatio - 1)', /^All samplers fail the spread test/],
     ] as const;
     for (const [lines, start] of FAILED) {
-      itLong(`comes first in the answer with ${JSON.stringify(lines)}`, async () => {
+      it(`comes first in the answer with ${JSON.stringify(lines)}`, async () => {
         const { answer } = await withTables({}).reportOf(`${written('dot(p, p) / 2')}
           experiment e { train posterior(mine, spread: 0.1) with svgd(lr, 30) for 100 steps\n${lines} }`);
         assert.match(String(answer?.text), start);

@@ -1,6 +1,5 @@
 /** `principalComponent` on a table whose components and fourth moments are known. */
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { begun, kindNamed, meanOver, partsOf } from '../trained.ts';
 import { withTables } from '../with-tables.ts';
 
@@ -49,7 +48,7 @@ describe('principalComponent', () => {
     assertNear(row.predictedError, ((0.05 / 2) * (16 / 3)) / 8);
   });
 
-  itLong('has the predicted stationary error with momentum and a short delay', () => {
+  it('has the predicted stationary error with momentum and a short delay', () => {
     const { optimizerRun } = begun(
       partsOf(['principalComponent', { data }], ['asyncMomentum', { lr: 0.001, momentum: 0.5, delay: 2 }]),
     );

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { measureTraining } from '../../../../runtime/training/loop/measure-training.ts';
-import { itLong } from '../../../size.ts';
 import { bound } from '../with-defaults.ts';
 import { problem, type Values } from './problem.ts';
 
@@ -54,7 +53,7 @@ describe('quadratic', () => {
     }
   });
 
-  itLong('has the documented stationary loss of sgd, within 3 %', () => {
+  it('has the documented stationary loss of sgd, within 3 %', () => {
     const [lr, noise, curvatures] = [0.2, 0.5, [1, 3]];
     const steps = 400_000;
     const { trace } = train({ curvatures, noise }, { lr }, steps, 2);

@@ -6,7 +6,6 @@ import { importTraining, readTraining } from '../../../../runtime/workloads/impo
 import { sizesKey } from '../../../../runtime/workloads/import/model-named.ts';
 import type { DividedStep } from '../../../../runtime/workloads/pretraining/divided-step.ts';
 import { blocksOfParts } from '../../../../runtime/workloads/pretraining/parts-of-model.ts';
-import { itLong } from '../../../size.ts';
 import type { Args } from '../../../validation/steps/row.ts';
 import { kind, stepOf, stepOrUnfit } from '../../workloads/pretraining/step-of.ts';
 
@@ -68,7 +67,7 @@ function forSteps(name: keyof typeof DIVISIONS, check: (step: DividedStep, model
 
 describe('flags of a plan', () => {
   for (const name of ['megatron', 'torchtitan'] as const) {
-    itLong(`for ${name} are read back as the same plan`, () =>
+    it(`for ${name} are read back as the same plan`, () =>
       forSteps(name, (step, model) => {
         const file = readTraining(flagsOf(step).flags.join(' \\\n'), builtinCatalog)!;
         const { sizes, context, notes, approximations = [] } = file.settings;
@@ -86,11 +85,10 @@ describe('flags of a plan', () => {
           [sizesKey(read.model), read.model.context, file.reader.name],
           [sizesKey(step.model), step.model.context, name],
         );
-      }),
-    );
+      }));
   }
 
-  itLong('pass the checks of the arguments of Megatron-LM', () =>
+  it('pass the checks of the arguments of Megatron-LM', () =>
     forSteps('megatron', (step) => {
       const { flags, variables } = flagsOf(step);
       const values = new Map(flags.map((flag) => [flag.split(' ')[0].slice(2), flag.split(' ')[1] ?? 'true']));
@@ -116,8 +114,7 @@ describe('flags of a plan', () => {
       const stages = number('num-virtual-stages-per-pipeline-rank');
       assert.equal((layout ? layout.split('|').length : places) % (number('pipeline-model-parallel-size') * stages), 0);
       assert.ok(!layout || stages === 1);
-    }),
-  );
+    }));
 
   it('are missing for what a program cannot do', () => {
     const has = (name: string, args: Args): boolean => {

@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import { createRouter } from '../../../../runtime/networks/routing/routing.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { neighbours, rankDiameter } from '../../../conformance/graph-facts.ts';
-import { itLong } from '../../../size.ts';
 import { topology } from './topology.ts';
 
 const dragonfly = (ranksPerRouter: number, routersPerGroup: number, globalCables: number, groups = 0) =>
@@ -45,7 +44,7 @@ describe('dragonfly', () => {
     }
   });
 
-  itLong('distributes the cables evenly over fewer groups, and leaves the remaining ports unused', () => {
+  it('distributes the cables evenly over fewer groups, and leaves the remaining ports unused', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 3 }),
@@ -77,29 +76,26 @@ describe('dragonfly', () => {
     );
   });
 
-  itLong(
-    'sends messages to another group over one cable between groups, also if two such cables would be shorter',
-    () => {
-      for (const [p, a, h, groups] of [
-        [2, 4, 2, 0],
-        [1, 8, 4, 0],
-        [1, 4, 2, 5],
-      ]) {
-        const network = dragonfly(p, a, h, groups);
-        const { nRanks } = network.shape;
-        const groupOf = (v: number) => Math.floor(v < nRanks ? v / (p * a) : (v - nRanks) / a);
-        const route = createRouter(network);
-        for (let src = 0; src < nRanks; src++) {
-          for (let dst = 0; dst < nRanks; dst++) {
-            const path = Array.from(route(src, dst));
-            const between = path.filter((link) => groupOf(network.from[link]) !== groupOf(network.to[link]));
-            assert.equal(between.length, groupOf(src) === groupOf(dst) ? 0 : 1, `${src} to ${dst}`);
-            assert(path.length <= 5);
-          }
+  it('sends messages to another group over one cable between groups, also if two such cables would be shorter', () => {
+    for (const [p, a, h, groups] of [
+      [2, 4, 2, 0],
+      [1, 8, 4, 0],
+      [1, 4, 2, 5],
+    ]) {
+      const network = dragonfly(p, a, h, groups);
+      const { nRanks } = network.shape;
+      const groupOf = (v: number) => Math.floor(v < nRanks ? v / (p * a) : (v - nRanks) / a);
+      const route = createRouter(network);
+      for (let src = 0; src < nRanks; src++) {
+        for (let dst = 0; dst < nRanks; dst++) {
+          const path = Array.from(route(src, dst));
+          const between = path.filter((link) => groupOf(network.from[link]) !== groupOf(network.to[link]));
+          assert.equal(between.length, groupOf(src) === groupOf(dst) ? 0 : 1, `${src} to ${dst}`);
+          assert(path.length <= 5);
         }
       }
-    },
-  );
+    }
+  });
 
   it('has diameter 5', () => assert.equal(rankDiameter(dragonfly(2, 4, 2)), 5));
 

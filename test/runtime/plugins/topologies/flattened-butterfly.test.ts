@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { bisection, neighbours, rankDiameter } from '../../../conformance/graph-facts.ts';
-import { itLong } from '../../../size.ts';
 import { topology } from './topology.ts';
 
 const butterfly = (arity: number, levels = 2) => topology('flattenedButterfly', { arity, levels });
@@ -32,7 +31,7 @@ describe('flattened butterfly', () => {
     });
   }
 
-  itLong('has a bisection of half as many directed links as ranks', () => {
+  it('has a bisection of half as many directed links as ranks', () => {
     assert.equal(bisection(butterfly(2, 2)), 2);
     assert.equal(bisection(butterfly(4, 2)), 8);
     assert.equal(bisection(butterfly(2, 3)), 4);

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { simulateAnalytic } from '../../../../runtime/engines/analytic.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 import { buildAlgorithm, buildTopology } from '../../collectives/schedule/built.ts';
 import {
   geometricMeanError,
@@ -27,7 +26,7 @@ function findings(file: string, given: Readonly<Record<string, unknown>> = {}) {
 }
 
 describe('network from a log of nccl-tests', () => {
-  itLong('reproduces the times of the log if they are a linear function of the size', () => {
+  it('reproduces the times of the log if they are a linear function of the size', () => {
     const sizes = fc.uniqueArray(fc.integer({ min: 20, max: 33 }), { minLength: 2, maxLength: 8 });
     const bandwidth = fc.integer({ min: 5, max: 900 }).map((figure) => figure * 1e9);
     const latency = fc.integer({ min: 1, max: 20 }).map((figure) => figure * 1e-6);

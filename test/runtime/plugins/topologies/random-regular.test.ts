@@ -5,7 +5,6 @@ import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { drawRegularGraph } from '../../../../runtime/plugins/topologies/random-regular/draw-regular-graph.ts';
 import { degrees, diameter, neighbours } from '../../../conformance/graph-facts.ts';
-import { itLong } from '../../../size.ts';
 import { topology } from './topology.ts';
 
 const randomRegular = (nodes: number, degree: number, seed = 0) => topology('randomRegular', { nodes, degree, seed });
@@ -17,7 +16,7 @@ const anyGraph = fc
   .filter(({ nodes, degree }) => check(nodes, degree).length === 0);
 
 describe('random regular graph', () => {
-  itLong('is simple, regular, connected and symmetric for any parameters', () => {
+  it('is simple, regular, connected and symmetric for any parameters', () => {
     fc.assert(
       fc.property(anyGraph, ({ nodes, degree, seed }) => {
         const network = randomRegular(nodes, degree, seed);
@@ -45,7 +44,7 @@ describe('random regular graph', () => {
     assert.deepEqual(randomRegular(7, 6).to, topology('fullyConnected', { nodes: 7 }).to);
   });
 
-  itLong('has a diameter between the documented bounds', () => {
+  it('has a diameter between the documented bounds', () => {
     for (const [nodes, degree] of [
       [64, 3],
       [64, 4],
@@ -71,7 +70,7 @@ describe('random regular graph', () => {
     }
   });
 
-  itLong('of 6 ranks and degree 3 has all 70 forms with similar frequency', () => {
+  it('of 6 ranks and degree 3 has all 70 forms with similar frequency', () => {
     const counts = new Map<string, number>();
     for (let seed = 0; seed < 7000; seed++) {
       const key = Array.from(randomRegular(6, 3, seed).to).join('');

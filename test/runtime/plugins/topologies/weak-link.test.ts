@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { expectIssues } from '../../../language/marks.ts';
-import { itLong } from '../../../size.ts';
 import { runText } from '../../operations/run-text.ts';
 
 const weak = (rest: string) => `weakLink(ring(4, bandwidth: 1 GB/s), from: 0, to: 1, ${rest})`;
@@ -35,7 +34,7 @@ describe('weakLink', () => {
     assert(Math.abs((await timeOf(true)) / (await timeOf(false)) - 1) < 0.1);
   });
 
-  itLong('does not change what `nccl` and `best` select if it is not noticed', async () => {
+  it('does not change what `nccl` and `best` select if it is not noticed', async () => {
     const cable = 'leafSpine(2, 4, 2, bandwidth: 1 GB/s, latency: 0 s), 0, 8, speed: 5%';
     for (const algorithm of ['nccl', 'best']) {
       const timeOn = async (network: string) =>
@@ -56,7 +55,7 @@ describe('weakLink', () => {
     }
   });
 
-  itLong('equals a permanent `linkFault` if `best` views the network as another grid, whose paths differ', async () => {
+  it('equals a permanent `linkFault` if `best` views the network as another grid, whose paths differ', async () => {
     const torus = 'torus(2, 4, bandwidth: 1 GB/s, latency: 5 us)';
     const cable = `${torus}, 0, 1, speed: 10%`;
     const timeOn = async (network: string) => (await runText(`alltoall 64 MB on ${network} using best`))[0].time!;
@@ -66,7 +65,7 @@ describe('weakLink', () => {
     assert(Math.abs(afterTheEnd - 1) < 1e-9, String(afterTheEnd));
   });
 
-  itLong('equals a permanent `linkFault` if hundreds of flows share a link', async () => {
+  it('equals a permanent `linkFault` if hundreds of flows share a link', async () => {
     const cable = 'switched(6, bandwidth: 80 Gbps, latency: 1 us), 0, 6, speed: 10%';
     const timeOn = async (network: string) =>
       (await runText(`allreduce 10 kB on ${network} using treePacking(chunks: 128)`))[0].time!;

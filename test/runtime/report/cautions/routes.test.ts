@@ -10,7 +10,7 @@ import { CAUTIONS, findCautions } from '../../../../runtime/report/cautions/caut
 import { createReport, selectPoints } from '../../../../runtime/report/create-report.ts';
 import { overviewOf } from '../../../../runtime/report/overview/overview.ts';
 import { pick, seededStream } from '../../../seeded.ts';
-import { cases, itLong } from '../../../size.ts';
+import { cases } from '../../../size.ts';
 
 /** `lr` is the setting that a grid or a search chooses for each value of `method`. */
 interface Study {
@@ -219,12 +219,12 @@ describe('a sweep, a tuned grid and a search', () => {
   });
 
   for (const [name, witness] of Object.entries(WITNESSES)) {
-    itLong(`all give the caution ${name}`, async () => {
+    it(`all give the caution ${name}`, async () => {
       assert.ok((await assertSameCautions(witness)).includes(name));
     });
   }
 
-  itLong('give the same cautions if rates converge, rise or diverge at random', async () => {
+  it('give the same cautions if rates converge, rise or diverge at random', async () => {
     for (let index = 0; index < cases(64); index++) {
       const random = seededStream(`routes ${index}`);
       const curvature = 2 + random.integer(20);
@@ -281,7 +281,7 @@ describe('a search of one method', () => {
 describe('a test loss that overflows', () => {
   const LINES = [`train logistic(${ROWS}) with method for 20 steps`, 'vary method = [sgd(0.01), adam(1000)]'];
 
-  itLong('gets the caution, and keeps its column in the table', async () => {
+  it('gets the caution, and keeps its column in the table', async () => {
     const { report } = await answerTo(LOGISTIC, ...LINES);
     assert.match(String(report.answer?.text), /With `adam`, the model overfits: its testLoss is not finite, against/);
     assert.equal(report.rows[1].testLoss, null);
@@ -290,7 +290,7 @@ describe('a test loss that overflows', () => {
     assert.deepEqual([quantities, rows[0].cells[1].text], [['loss', 'test loss'], 'not finite']);
   });
 
-  itLong('is stated in the record, and an older record is read as before', async () => {
+  it('is stated in the record, and an older record is read as before', async () => {
     const { planned } = await analyze(`${LOGISTIC}\nexperiment e {\n${LINES.join('\n')}\n}`);
     const [experiment] = planned!.plan.experiments;
     const records = [...runExperiment(experiment, builtinCatalog)];
@@ -303,7 +303,7 @@ describe('a test loss that overflows', () => {
     assert.doesNotMatch(String(createReport(experiment, older).answer?.text), /overfits/);
   });
 
-  itLong('is also recognized as NaN, unlike a loss that does not fit the test samples', async () => {
+  it('is also recognized as NaN, unlike a loss that does not fit the test samples', async () => {
     const asNaN = LOGISTIC.replace('loss = mean', 'loss = 0 * stopGradient(mean(exp(-margin))) + mean');
     const unfit = LOGISTIC.replace('loss = mean', 'loss = 0 * dot(margin, zeros(4)) + mean');
     const [overflowed, absent] = await Promise.all([asNaN, unfit].map((problem) => answerTo(problem, ...LINES)));

@@ -9,7 +9,6 @@ import { verdictSummary } from '../../../../runtime/report/comparison/sentences/
 import { compareSinglePoints } from '../../../../runtime/report/comparison/stored-runs/single-points.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { inFolder } from '../../../cli/call-cli.ts';
-import { itLong } from '../../../size.ts';
 import { reportOf, runOf } from '../report-of.ts';
 
 /** The rates 0.9, 0.5, 0.3, 0.1 and 0.01 need 2, 7, 13, 43 and 449 steps. */
@@ -146,14 +145,13 @@ describe('a target that is tested at an interval', () => {
     assert.match(report.answer?.text ?? '', /`steps` ≤ 20 .*2 other points are within the resolution/);
   });
 
-  itLong('applies to explanations', () =>
+  it('applies to explanations', () =>
     inFolder({ 'a.syncline': `experiment e {\n${overlapping.join('\n')}\n}` }, async ({ call }) => {
       const { stdout } = await call(['explain', 'a.syncline', '--point', '0', '--point', '1', '--format', 'json']);
       const { comparison, points } = JSON.parse(stdout);
       assert.match(comparison, /at most 40 s.*at most 20 s; the difference is within the resolution/);
       assert.match(points[0].text, /reaches the target within 20 steps/);
-    }),
-  );
+    }));
 });
 
 describe('a missed target', () => {

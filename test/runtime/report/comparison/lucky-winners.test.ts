@@ -12,7 +12,7 @@ import { compareScores, type Score } from '../../../../runtime/report/comparison
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { anyExperimentOf } from '../../../language/experiment-of.ts';
 import { seededStream } from '../../../seeded.ts';
-import { IS_EXHAUSTIVE, itLong } from '../../../size.ts';
+import { IS_EXHAUSTIVE } from '../../../size.ts';
 import { reportOf } from '../report-of.ts';
 
 const TRIALS = 200;
@@ -110,7 +110,7 @@ function assertSyntheticAnswersAreReal(planned: Experiment): void {
 describe(`of ${TRIALS} comparisons`, () => {
   const runPoint = IS_EXHAUSTIVE ? undefined : runSynthetic;
   for (const [name, lines] of Object.entries(SETUPS)) {
-    itLong(`of equal methods with ${name}, at most 8 % name a winner without a caveat`, async () => {
+    it(`of equal methods with ${name}, at most 8 % name a winner without a caveat`, async () => {
       const planned = await planOf(lines);
       if (runPoint) assertSyntheticAnswersAreReal(planned);
       const { length } = plainWinners(planned, runPoint);
@@ -118,7 +118,7 @@ describe(`of ${TRIALS} comparisons`, () => {
     });
   }
 
-  itLong('of different methods, at least 95 % find the winner', async () => {
+  it('of different methods, at least 95 % find the winner', async () => {
     const planned = await planOf([
       'train quadratic(dimension: 20, condition: 2, noise: 0.5) with m for 30 steps',
       'vary m = [sgd(0.3), sgd(0.36)]',

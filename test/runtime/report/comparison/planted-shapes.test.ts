@@ -6,7 +6,7 @@ import type { RunRecord } from '../../../../runtime/api/run.ts';
 import { readReport } from '../../../../runtime/base/records/report-schema.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { seededStream } from '../../../seeded.ts';
-import { IS_EXHAUSTIVE, itLong } from '../../../size.ts';
+import { IS_EXHAUSTIVE } from '../../../size.ts';
 import { runOf } from '../report-of.ts';
 
 type Curve = (x: number) => number;
@@ -69,7 +69,7 @@ describe('a shape that is planted in records', () => {
     });
   }
 
-  itLong('is found, or else weakened, with 3 % of noise', async () => {
+  it('is found, or else weakened, with 3 % of noise', async () => {
     const random = seededStream('planted shapes');
     const reportWith = await createSweep(UNSORTED, 5);
     const found = Object.entries(SHAPES).flatMap(([expected, curve]) =>
@@ -94,7 +94,7 @@ describe('a shape that is planted in records', () => {
   });
 
   for (const nPoints of IS_EXHAUSTIVE ? [3, 4, 5, 7, 12] : [3, 5]) {
-    itLong(`is found in at most 8 % of the sweeps of pure noise, with ${nPoints} points and five seeds`, async () => {
+    it(`is found in at most 8 % of the sweeps of pure noise, with ${nPoints} points and five seeds`, async () => {
       const nTrials = IS_EXHAUSTIVE ? 2000 : 300;
       const random = seededStream('planted shapes');
       const positions = Array.from({ length: nPoints }, (_, i) => i + 1);

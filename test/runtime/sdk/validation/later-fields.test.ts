@@ -7,7 +7,7 @@ import { checkPlugin } from '../../../../runtime/sdk/validation/check-plugin.ts'
 import { guarded } from '../../../../runtime/sdk/validation/guard.ts';
 import { withoutForeignFields } from '../../../../runtime/sdk/validation/later-fields.ts';
 import { reportsOfText } from '../../../language/semantics/functions/reports-of-text.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -63,7 +63,7 @@ describe('a field of a plugin whose name was reserved later', () => {
     facts: { initialLoss: 'unknown' },
   };
   for (const [owner, fields] of sample(Object.entries(OWN_FIELDS), 4)) {
-    itLong(`is ignored in the ${owner} if it has another form`, async () => {
+    it(`is ignored in the ${owner} if it has another form`, async () => {
       for (const [name, value] of Object.entries(fields))
         await assertLoss(catalogOf(bowl({ [owner]: { [name]: value } })));
       const found = catalogOf(bowl({ [owner]: fields })).find('problem', 'bowl');

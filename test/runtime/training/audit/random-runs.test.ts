@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { linesOfBodies } from '../../../../runtime/api/point-details.ts';
 import { expand } from '../../../../runtime/operations/expand.ts';
 import { analyze, fullText } from '../../../language/marks.ts';
-import { cases, itLong } from '../../../size.ts';
+import { cases } from '../../../size.ts';
 import { bodyText, FIRST_BODY_LINE, linesOn } from '../clock/random-lines.ts';
 import type { Line } from '../clock/reference-clock.ts';
 import { auditRun } from './audit-run.ts';
@@ -128,16 +128,14 @@ const METHODS: readonly Method[] = [
 describe('the messages of random runs are physically possible, and never wait without a reason', () => {
   const numRuns = Number(process.env.SYNCLINE_BODIES ?? cases(40));
 
-  itLong('for written methods', () =>
+  it('for written methods', () =>
     fc.assert(
       fc.asyncProperty(settings, linesOn('switch', [33, 400, 3000]), fc.boolean(), (drawn, lines, dataflow) =>
         assertPossible(drawn, { declaration: bodyText(lines, dataflow), steps: 12, lines }),
       ),
       { numRuns },
-    ),
-  );
+    ));
 
-  itLong('for built-in methods', () =>
-    fc.assert(fc.asyncProperty(settings, fc.constantFrom(...METHODS), assertPossible), { numRuns }),
-  );
+  it('for built-in methods', () =>
+    fc.assert(fc.asyncProperty(settings, fc.constantFrom(...METHODS), assertPossible), { numRuns }));
 });

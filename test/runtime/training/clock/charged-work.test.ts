@@ -1,6 +1,5 @@
 /** The sizes of messages and the times of compression, batches and `overlap`, against closed forms. */
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { assertNear, type Trained, trainEach } from '../../bodies/methods/run-file.ts';
 
 /** `net` has 196 + 40 weights, and `model` has 10^6 + 10^6, whose gradients are ready after 2/3 and all of a step. */
@@ -32,7 +31,7 @@ const having = (runs: readonly Trained[], text: RegExp): readonly boolean[] =>
   runs.map(({ notes }) => notes.some((note) => text.test(note)));
 
 describe('the charged size', () => {
-  itLong('follows the weights of a model in bf16', () =>
+  it('follows the weights of a model in bf16', () =>
     // A ring all-reduce sends 1.5 times the message, and an all-gather 3 times.
     assertTimes(
       `net with whole across workers(4, gradient: short, computeTime: 1 s, compressor: rule, compressionTime: 0 s) ${ON_LAN}`,
@@ -41,10 +40,9 @@ describe('the charged size', () => {
         halfPrecision: 1 + 1.5 * 4e-3,
         'part(10%)': 1 + 3 * 1.6e-3,
       },
-    ),
-  );
+    ));
 
-  itLong('of all layers is the `compressedSize`, and other shapes get a warning', async () => {
+  it('of all layers is the `compressedSize`, and other shapes get a warning', async () => {
     const runs = await assertTimes(`net with rule across workers(4, compressedSize: 236 MB) ${ON_LAN}`, {
       whole: 1.5 * 0.236,
       byLayer: 1.5 * 0.236,
@@ -53,7 +51,7 @@ describe('the charged size', () => {
     assert.deepEqual(having(runs, /charged 14 MB per step, not 236 MB/), [false, false, true]);
   });
 
-  itLong('has a warning if it is scaled from another shape', async () => {
+  it('has a warning if it is scaled from another shape', async () => {
     const runs = await assertTimes(`net with rule across workers(4, gradient: 236 MB) ${ON_LAN}`, {
       byLayer: 1.5 * 0.236,
       byRows: 1.5 * 0.014,
@@ -61,7 +59,7 @@ describe('the charged size', () => {
     assert.deepEqual(having(runs, /neither the model nor a layer.*charged 14 MB per step/), [false, true]);
   });
 
-  itLong('of a few statistics has a warning whose advice gives 4 B for each', async () => {
+  it('of a few statistics has a warning whose advice gives 4 B for each', async () => {
     const bodies = `optimizer packed { x = x * average(vector([worker, 1]))[1] }
       optimizer single { x = x * average(worker) / average(worker + 1) }`;
     const times = { packed: 1.5 * 2e-3, single: 1.5 * 8e-9 };
@@ -69,7 +67,7 @@ describe('the charged size', () => {
     assert.deepEqual(having(runs, /send each as a single number/), [true, false]);
   });
 
-  itLong('has a warning if `bits` ignores the stated model', async () => {
+  it('has a warning if `bits` ignores the stated model', async () => {
     const teams = [
       'gradient: 1 GB, compressor: keep(10)',
       'gradient: 1 GB, compressor: part(10%)',
@@ -83,7 +81,7 @@ describe('the charged size', () => {
     assert.deepEqual(having(runs, /`keep` do not grow with `dimension`.*charged 80 B per step/), [true, false, false]);
   });
 
-  itLong('has a warning if a dense message gets the size of the compressed ones', async () => {
+  it('has a warning if a dense message gets the size of the compressed ones', async () => {
     const mixed = 'optimizer mixed { x = average(x - worker * average(signs()(gradientAt(x)))) }';
     const line = `net with rule across workers(4, compressedSize: 1 MB) ${ON_LAN}`;
     const runs = await assertTimes(line, { mixed: 4.5e-3, whole: 1.5e-3 }, mixed);
@@ -97,14 +95,13 @@ describe('compression', () => {
     optimizer twice { x = mix(mix(x - 0.1 * gradientAt(x))) }
     optimizer neverMeets { if step < 0 { x = partner(x) }  x = x - 0.1 * gradient }`;
 
-  itLong('takes time once for each message', () =>
+  it('takes time once for each message', () =>
     // Each exchange of 2 B takes 2 ns, and four steps of meetings are one gradient on each worker.
     assertTimes(
       `quadratic([1]) with rule across ${team} on loop for 4 steps`,
       { rarely: 4 + 5 + 2e-9, twice: 4 * 11 + 16e-9, neverMeets: 1 },
       bodies,
-    ),
-  );
+    ));
 });
 
 describe('`overlap` in a body', () => {
@@ -115,23 +112,22 @@ describe('`overlap` in a body', () => {
     optimizer rests { if step == 0 { x = x - gradientAt(x) } else { x = average(x) } }`;
   const line = 'net with rule across workers(4, gradient: model, computeTime: 1 s) on lan using ring';
 
-  itLong('hides the layers that are ready early, unless the message needs all of them', async () => {
+  it('hides the layers that are ready early, unless the message needs all of them', async () => {
     // Each of the two layers takes 6 ms.
     const times = { byLayer: 1.006, clipsMean: 1.006, clipsLayers: 1.006, lastLayer: 1, clipsFirst: 1.012 };
     const runs = await assertTimes(`${line} for 1 steps\noverlap layer`, times, bodies);
     assert.deepEqual(having(runs, /`overlap` does not start/), [false, false, false, false, true]);
   });
 
-  itLong('hides nothing in a step without a gradient', () =>
-    assertTimes(`${line} for 2 steps\noverlap layer`, { rests: 1.012 }, bodies),
-  );
+  it('hides nothing in a step without a gradient', () =>
+    assertTimes(`${line} for 2 steps\noverlap layer`, { rests: 1.012 }, bodies));
 });
 
 describe('the batch', () => {
   const problemOf = (args: string): string => `network([dense(49, 10)], data: digits, measured: 8, ${args})`;
   const perSample = (6 * 490) / 0.4e6;
 
-  itLong('is timed on an accelerator without `samples`', async () => {
+  it('is timed on an accelerator without `samples`', async () => {
     const line = `${problemOf('batch: 40')} with sgd(0.1) across workers(4, accelerator: rule) for 1 steps`;
     await assertTimes(line, {
       'throughput(1 MFLOP/s)': 40 * perSample,
@@ -142,19 +138,18 @@ describe('the batch', () => {
     assert.deepEqual([times[0], times[2]], [times[1], times[3]]);
   });
 
-  itLong('of `batch: 0` is all samples of the worker', () =>
+  it('of `batch: 0` is all samples of the worker', () =>
     assertTimes(
       `${problemOf('batch: 0, split: rule')} with sgd(0.1) across workers(4, accelerator: throughput(1 MFLOP/s)) for 1 steps`,
       {
         shared: 800 * perSample,
         dealt: 200 * perSample,
       },
-    ),
-  );
+    ));
 });
 
 describe('failures', () => {
-  itLong('have a warning if they can strike only during a small share of the run', async () => {
+  it('have a warning if they can strike only during a small share of the run', async () => {
     const teams = ['computeTime: 10 ms', 'computeTime: 10 ms, checkpointEvery: 10 s', 'computeTime: 10 s'];
     const runs = await trainEach(
       DECLARATIONS,

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import type { Paths, Traffic } from '../../../../runtime/api/traffic.ts';
 import { type ClockParts, createClock, type RunClock } from '../../../../runtime/training/clock/clock.ts';
 import { createGraph } from '../../../../runtime/training/methods/gossip/graph-of.ts';
-import { itLong } from '../../../size.ts';
 
 const figuresOf = (clock: RunClock): Record<string, number> => clock.measure();
 
@@ -32,7 +31,7 @@ function cabled(time: number): Traffic {
 }
 
 describe('the clock of a run', () => {
-  itLong('adds decimal times without rounding drift', () => {
+  it('adds decimal times without rounding drift', () => {
     for (const [steps, seconds, total] of [
       [128, 0.025, 3.2],
       [3, 0.1, 0.3],

@@ -1,12 +1,11 @@
 /** Times on uneven and changing networks, and with failures, against values computed by hand. */
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { assertTimes, runLine, timesOf } from './run-line.ts';
 
 const FOUR = 'workers(4, computeTime: 1 s, gradient: 1 GB';
 
 describe('a collective is timed', () => {
-  itLong('on the cables of its senders', async () => {
+  it('on the cables of its senders', async () => {
     const slow = 'weakLink(star, from: rule, to: 8, speed: 0.01)';
     await assertTimes(`between(0, 2) across team on ${slow} using ring for 1 steps`, { 0: 101, 1: 2, 2: 101, 7: 2 });
     const tree = 'leafSpine(2, 4, 1, bandwidth: 1 GB/s, spineBandwidth: 10 MB/s)';
@@ -124,7 +123,7 @@ describe('after a failure', () => {
     assert.ok(time >= 999 && time < 1100, String(time));
   });
 
-  itLong('a worker stays down, although nobody waits for it', async () => {
+  it('a worker stays down, although nobody waits for it', async () => {
     const line = (more: string): string =>
       `rule across workers(4, computeTime: 1 s, timeToFailure: 50 s, restart: 1000 h${more}) for 1000 steps`;
     const times = [
@@ -168,15 +167,14 @@ describe('a deadline after a long round stops the late workers on time', () => {
     if (step + 1) mod period == 0 { x = average(x, deadline: 300 s) }
   }`;
 
-  itLong('if they only compute', () =>
+  it('if they only compute', () =>
     assertTimes(
       'late(rule) across workers(2, computeTime: [100 ms, 1 s]) for 2 * rule steps',
       { 1000: 2 * 400, 2000: 2 * 500, 40000: 2 * 4300 },
       method(''),
-    ),
-  );
+    ));
 
-  itLong('if they fail, however many steps divide the same work', async () => {
+  it('if they fail, however many steps divide the same work', async () => {
     const [coarse, fine] = await timesOf(
       `late(rule) across workers(2, computeTime: [200 s / rule, 2000 s / rule], timeToFailure: 400 s, restart: 30 s)
         for 3 * rule steps`,
@@ -188,11 +186,10 @@ describe('a deadline after a long round stops the late workers on time', () => {
   });
 
   // The fast pair needs 1.1 s per step, and 1 s for the last average.
-  itLong('if they also communicate in pairs', () =>
+  it('if they also communicate in pairs', () =>
     assertTimes(
       'late(rule) across workers(4, computeTime: [100 ms, 100 ms, 9 s, 9 s], gradient: 1 GB) on four using ring for rule steps',
       { 100: 110 + 300 + 1, 1000: 1100 + 300 + 1 },
       method('x = average(x, group: worker div 2)'),
-    ),
-  );
+    ));
 });

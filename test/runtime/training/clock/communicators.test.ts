@@ -6,7 +6,7 @@ import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { createCommunicators } from '../../../../runtime/training/clock/communicators.ts';
 import { analyze, fullText } from '../../../language/marks.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { assertNear } from '../../bodies/methods/run-file.ts';
 import { auditRun } from '../audit/audit-run.ts';
 
@@ -79,7 +79,7 @@ for (const schedule of sample(['', 'schedule dataflow'], 2)) {
     it('get no note if the link is the limit', async () =>
       assert.equal((await run(`delayed(25) ${farApart('', 'bandwidth: 1 MB/s, latency: 0 s')}`, schedule)).cost, 0));
 
-    itLong('of disjoint components run side by side, but queue if the components overlap', async () => {
+    it('of disjoint components run side by side, but queue if the components overlap', async () => {
       assertNear((await run(`parts(1) ${farApart()}`, schedule)).time, 5, 'disjoint', 1e-9);
       assertNear((await run(`parts(2) ${farApart()}`, schedule)).time, 77, 'overlapping', 0.01);
     });

@@ -1,6 +1,5 @@
 /** Matrix multiplications of a body take time when they execute. */
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { assertNear, trainEach } from '../../bodies/methods/run-file.ts';
 
 const PROBLEM = 'network([dense(4, 6), activation, dense(6, 3)], data: iris, batch: 4)';
@@ -33,19 +32,19 @@ function assertSteps(added: readonly number[], steps: readonly number[], perStep
 }
 
 describe('matrix multiplications are charged', () => {
-  itLong('in the steps in which their condition holds', async () => {
+  it('in the steps in which their condition holds', async () => {
     const conditions = ['rows > 0', 'step >= 100', '(step + 1) mod 110 == 0', 'count > 115', 'norm(g) < 0'];
     assertSteps(await addedBy(conditions), [120, 20, 1, 5, 0]);
   });
 
-  itLong('in inner and outer optimizers, and on an asynchronous server', async () => {
+  it('in inner and outer optimizers, and on an asynchronous server', async () => {
     assertSteps(await addedBy(['step >= 100'], 'localSgd(RULE, period: 4)'), [20]);
     assertSteps(await addedBy(['step >= 100'], 'wrapped(RULE)'), [20]);
     assertSteps(await addedBy(['step >= 25'], 'diloco(sgd(0.01), RULE, period: 4)'), [5]);
     assertSteps(await addedBy(['step >= 100'], 'RULE', `1, ${SLOW}, barrier: asynchronous`), [20]);
   });
 
-  itLong('to the worker that executes them, once per step however many gradients it computes', async () => {
+  it('to the worker that executes them, once per step however many gradients it computes', async () => {
     const workers = `2, ${SLOW}, stragglers: 1, slowdown: 10`;
     const twice = 'gradientAt(x) + gradientAt(2 * x)';
     assertSteps(
@@ -54,7 +53,7 @@ describe('matrix multiplications are charged', () => {
     );
   });
 
-  itLong('with the shapes of a larger model', async () => {
+  it('with the shapes of a larger model', async () => {
     const [always, late] = await addedBy(['rows > 0', 'step >= 100'], 'RULE', '2, gradient: llama3_8b');
     assert.ok(always > 0);
     assertSteps([late], [20], always / 120);

@@ -1,6 +1,6 @@
 /** Changes of a network that must not change the time of a run. */
 import fc from 'fast-check';
-import { cases, itLong } from '../../../size.ts';
+import { cases } from '../../../size.ts';
 import { assertNear } from '../../bodies/methods/run-file.ts';
 import { timesOf } from './run-line.ts';
 
@@ -85,12 +85,10 @@ describe('the time of a training run', () => {
       assertNear(time, expected[k], speeds[k], 1e-9);
   });
 
-  itLong(
-    'stays the same if the clients of a star are renumbered together with their links, with or without the fast path',
-    () => {
-      const clients = [0, 1, 2, 3, 4, 5];
-      const timeWith = async (order: readonly number[], nSenders: number, more = ''): Promise<number> => {
-        const declarations = `let client = [${order.join(', ')}]
+  it('stays the same if the clients of a star are renumbered together with their links, with or without the fast path', () => {
+    const clients = [0, 1, 2, 3, 4, 5];
+    const timeWith = async (order: readonly number[], nSenders: number, more = ''): Promise<number> => {
+      const declarations = `let client = [${order.join(', ')}]
 topology uneven {
   node machine[6]
   switch hub
@@ -101,19 +99,18 @@ optimizer some {
   if client[worker] < ${nSenders} { g = gradientAt(x) }
   x = x - 0.1 * average(g, weight: client[worker] < ${nSenders})
 }`;
-        const line =
-          'rule across workers(6, computeTime: [i * 1 s for i in client], gradient: 1 GB) on uneven using ring for 2 steps';
-        return (await timesOf(`${line} ${more}`, ['some'], declarations))[0];
-      };
-      return fc.assert(
-        fc.asyncProperty(
-          fc.shuffledSubarray(clients, { minLength: 6 }),
-          fc.integer({ min: 2, max: 6 }),
-          async (order, n) =>
-            assertNear(await timeWith(order, n), await timeWith(clients, n, 'fidelity flow'), `${order}`, 1e-9),
-        ),
-        options,
-      );
-    },
-  );
+      const line =
+        'rule across workers(6, computeTime: [i * 1 s for i in client], gradient: 1 GB) on uneven using ring for 2 steps';
+      return (await timesOf(`${line} ${more}`, ['some'], declarations))[0];
+    };
+    return fc.assert(
+      fc.asyncProperty(
+        fc.shuffledSubarray(clients, { minLength: 6 }),
+        fc.integer({ min: 2, max: 6 }),
+        async (order, n) =>
+          assertNear(await timeWith(order, n), await timeWith(clients, n, 'fidelity flow'), `${order}`, 1e-9),
+      ),
+      options,
+    );
+  });
 });

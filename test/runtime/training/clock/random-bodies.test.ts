@@ -1,7 +1,7 @@
 /** The clock against an independent simulator, for random bodies that combine all calls and options. */
 
 import fc from 'fast-check';
-import { cases, itLong } from '../../../size.ts';
+import { cases } from '../../../size.ts';
 import { bodyText, linesOn } from './random-lines.ts';
 import type { Scenario } from './reference-clock.ts';
 import { assertAgrees, computeTimesOn, restarts, rollbacks, slowdownsOn } from './scenarios.ts';
@@ -32,7 +32,7 @@ function blocking(scenario: Scenario): Scenario {
 describe('the clock of random bodies', () => {
   const numRuns = Number(process.env.SYNCLINE_BODIES ?? cases(100));
 
-  itLong('agrees with an independent simulator in `wallClock` and `bytesSent`', async () => {
+  it('agrees with an independent simulator in `wallClock` and `bytesSent`', async () => {
     await fc.assert(fc.asyncProperty(scenarios, assertBodyAgrees), { numRuns });
   });
 
@@ -77,7 +77,7 @@ describe('the clock of random bodies', () => {
       ],
     }));
 
-  itLong('agrees with a simulator that really repeats the steps after a rollback', async () => {
+  it('agrees with a simulator that really repeats the steps after a rollback', async () => {
     const agrees = fc.asyncProperty(scenarios, rollbacks, (scenario, failures) =>
       assertBodyAgrees({ ...blocking(scenario), failures }),
     );

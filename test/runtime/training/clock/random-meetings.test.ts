@@ -1,6 +1,5 @@
 /** The clock of bodies that call `partner` against a plain replay of pairwise exchanges in docs/reference/timing.md. */
 import fc from 'fast-check';
-import { itLong } from '../../../size.ts';
 import { assertNear, trainEach } from '../../bodies/methods/run-file.ts';
 import { referenceNetwork } from './reference-network.ts';
 import { referenceOccupancy } from './reference-occupancy.ts';
@@ -51,7 +50,7 @@ const WORK = {
 };
 
 describe('the clock of random meetings', () => {
-  itLong('agrees with a plain replay in `wallClock` and `bytesSent`', async () => {
+  it('agrees with a plain replay in `wallClock` and `bytesSent`', async () => {
     const agrees = fc.asyncProperty(scenarios, async (scenario) => {
       const { network, work, computeTime, slowdown, calls } = scenario;
       const lines = calls.map(

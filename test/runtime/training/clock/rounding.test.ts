@@ -1,6 +1,5 @@
 /** A run in which everything takes k times as long takes k times as long, so rounding errors must decide nothing. */
 
-import { itLong } from '../../../size.ts';
 import { assertNear, trainEach } from '../../bodies/methods/run-file.ts';
 
 const DECLARATIONS = `compressor half { result = v  bits = 16 * dimension  addsUp = true }
@@ -35,14 +34,13 @@ async function assertScales(optimizer: string, network: string, metric: string):
 }
 
 describe('rounding errors of the clock', () => {
-  itLong('do not decide whether a deadline stops a worker that waits for a download', () =>
+  it('do not decide whether a deadline stops a worker that waits for a download', () =>
     assertScales(
       'impatient(rule)',
       `linkFault(fullyConnected(6, bandwidth: 1 GB/s, interfaces: 2), from: 1, to: 2, speed: 0.1, after: rule * 0.4 s)
         using parameterServer`,
       'elapsedTime',
-    ),
-  );
+    ));
 
   it('do not decide which of two simultaneous messages a worker has waited for', () =>
     assertScales(

@@ -10,7 +10,6 @@ import { searchInThread } from '../../../../runtime/operations/search/search-in-
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { analyze, fullText } from '../../../language/marks.ts';
-import { itLong } from '../../../size.ts';
 import { assertNear } from '../../bodies/methods/run-file.ts';
 import { auditRun } from '../audit/audit-run.ts';
 
@@ -87,7 +86,7 @@ describe('links of a training run', () => {
     assert.deepEqual(auditRun(spec).violations, []);
   });
 
-  itLong('are shared by pairwise exchanges', async () => {
+  it('are shared by pairwise exchanges', async () => {
     // Four of seven partners are at the other site. The number of such exchanges has a deviation of 2.3 %.
     const { time, busiest } = await run(`adPsgd(0.01) ${team(8)} on sites(4) for 1400 steps`);
     assertNear(time, 800 * 10, 'time', 0.07);
@@ -105,7 +104,7 @@ describe('links of a training run', () => {
     await assertTime(`gossipSgd(0.1) ${team(5)} on switched(5, ${links}) for 1 steps`, 5.02);
   });
 
-  itLong('give equal shares to very many messages, with a note unless these are fair', async () => {
+  it('give equal shares to very many messages, with a note unless these are fair', async () => {
     const unequal = team(18, '', 'exponential(1 s)');
     assert.match((await run(`gossipSgd(0.1) ${unequal} on sites(9) for 5 steps`)).notes, /equal shares/);
     assert.equal((await run(`gossipSgd(0.1) ${unequal} on switched(18, bandwidth: 50 MB/s) for 5 steps`)).notes, '');
@@ -178,7 +177,7 @@ describe('a server that receives separate uploads', () => {
     await assertTime(`${staggered} using parameterServer(eager: true) for 1 steps`, 17);
   });
 
-  itLong('takes as long as the collective if all clients are ready together', async () => {
+  it('takes as long as the collective if all clients are ready together', async () => {
     for (const method of ['sgd(0.1)', 'localSgd(0.1, period: 2, participation: 50%)', 'shortReply']) {
       const line = (eager: boolean) =>
         `${method} ${team(8)} on sites(4) using parameterServer(eager: ${eager}) for 8 steps`;

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import { assertNear, trainEach } from '../../bodies/methods/run-file.ts';
 import { DECLARATIONS, runLine } from './run-line.ts';
 
@@ -31,7 +30,7 @@ describe('a round in which only some workers send to parameter servers', () => {
     ['star', 'topK(5%)(gradientAt(x))'],
     ['pod', 'gradientAt(x)'],
   ]) {
-    itLong(`equals separate uploads that start together: ${message} on ${network}`, async () => {
+    it(`equals separate uploads that start together: ${message} on ${network}`, async () => {
       const line = `train quadratic(40, condition: 10) with some across team on ${network} using rule for 1 steps`;
       const algorithms = [1, 2, 3].flatMap((servers) =>
         [false, true].map((isEager) => `parameterServer(${servers}, eager: ${isEager})`),

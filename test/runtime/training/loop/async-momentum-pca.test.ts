@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import type { BoundValue } from '../../../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { measureTraining } from '../../../../runtime/training/loop/measure-training.ts';
-import { itLong, sample } from '../../../size.ts';
+import { sample } from '../../../size.ts';
 import { courseOn } from '../../plugins/optimizers/optimizer.ts';
 import { ALONE } from '../../plugins/problems/problem.ts';
 import { bound, withDefaults } from '../../plugins/with-defaults.ts';
@@ -102,14 +102,14 @@ describe('asynchronous momentum on streaming PCA', () => {
     });
 
     for (const mu of sample([0.5, 0.9], 2)) {
-      itLong(`momentum ${mu}: within 8 % of the theory, within 2 % of no momentum`, () => {
+      it(`momentum ${mu}: within 8 % of the theory, within 2 % of no momentum`, () => {
         const mean = measured('twoValued', mu);
         assert(Math.abs(mean / theory - 1) < 0.08, `found ${mean}, expected ${theory}`);
         assert(Math.abs(mean / plain - 1) < 0.02, `found ${mean}, without momentum ${plain}`);
       });
     }
 
-    itLong('normal samples: within 8 %', () => {
+    it('normal samples: within 8 %', () => {
       const mean = measured('gaussian', 0.5);
       assert(Math.abs(mean / theory - 1) < 0.08, `found ${mean}, expected ${theory}`);
     });

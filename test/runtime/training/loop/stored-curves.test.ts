@@ -4,7 +4,6 @@ import { expand } from '../../../../runtime/operations/expand.ts';
 import { createExperimentRun } from '../../../../runtime/operations/experiment-run.ts';
 import { createPointRunner } from '../../../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { itLong } from '../../../size.ts';
 import { experimentOf, recordsOf } from './run-text.ts';
 
 const PROBLEM = `problem fit(data: dataset) {
@@ -25,7 +24,7 @@ describe('a stored curve', () => {
     );
   });
 
-  itLong('of a written problem has about 20 samples if its data is large and no written chart reads it', async () => {
+  it('of a written problem has about 20 samples if its data is large and no written chart reads it', async () => {
     const [small] = await recordsOf(lineWith(20), PROBLEM);
     const [large] = await recordsOf(lineWith(4000), PROBLEM);
     const charted = await experimentOf(`${lineWith(4000)}\nchart line(x: step, y: loss)`, PROBLEM);

@@ -10,7 +10,6 @@ import {
   unreadMessage,
 } from '../../../../runtime/workloads/import/import-training.ts';
 import { importedText } from '../../../../runtime/workloads/import/imported-text.ts';
-import { itLong } from '../../../size.ts';
 
 /** The experiment with each comment on one line, or the message that refuses the files. */
 const imported = (...texts: readonly string[]): string => importedWith({}, ...texts);
@@ -167,7 +166,7 @@ describe('import of scripts', () => {
   it('says that the name of another model is not used', () =>
     check(importedWith({ modelName: 'llama3-70b' }, RUN), ['hidden: 2048', '`llama3-70b` is not used']));
 
-  itLong('never throws on a script that is cut or spliced', () => {
+  it('never throws on a script that is cut or spliced', () => {
     const script = Object.values(CASES)
       .map(([text]) => text)
       .filter((text) => !text.startsWith('f()'))

@@ -3,7 +3,6 @@
  * fine-tuning.
  */
 import assert from 'node:assert/strict';
-import { itLong } from '../../../size.ts';
 import type { Args } from '../../../validation/steps/row.ts';
 import { TODAYS_ROWS } from '../../../validation/steps/todays-rows.ts';
 import { stepOfRow } from '../../../validation/steps/with-constants.ts';
@@ -71,7 +70,7 @@ describe('memory of a training step', () => {
     });
   }
 
-  itLong('refuses no published run whose source has all its settings', () => {
+  it('refuses no published run whose source has all its settings', () => {
     for (const row of RUNS.filter(({ isIncomplete }) => !isIncomplete))
       assert.doesNotThrow(() => stepOfRow(row, false));
   });

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Expr } from '../../../../../runtime/api/expr.ts';
-import { itLong } from '../../../../size.ts';
 import { analyze, expectIssues } from '../../../marks.ts';
 
 const [KB, MB, GB] = [1e3, 1e6, 1e9];
@@ -130,7 +129,7 @@ describe('quantities in other notations', () => {
     }),
   );
 
-  itLong('have fixes that do not change the value', () =>
+  it('have fixes that do not change the value', () =>
     fc.assert(
       fc.asyncProperty(mistakes, async ({ place, word, number, blank }) => {
         const text = fileWith(place, `${number}${blank}${word}`);
@@ -147,8 +146,7 @@ describe('quantities in other notations', () => {
         }
       }),
       { numRuns: 100 },
-    ),
-  );
+    ));
 
   it('cause one message each, at the wrong word', () =>
     expectIssues(`

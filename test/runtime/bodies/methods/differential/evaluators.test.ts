@@ -1,12 +1,12 @@
 /** Optimizers and problems have separate evaluators. test/torch/differential.test.ts compares both with PyTorch. */
 import assert from 'node:assert/strict';
 import { SEED, seededStream } from '../../../../seeded.ts';
-import { cases, itLong } from '../../../../size.ts';
+import { cases } from '../../../../size.ts';
 import { agree, asOptimizer, asProblem, optimizerValues, problemValues, specsOf } from './evaluators.ts';
 import { randomBody } from './random-bodies.ts';
 
 describe('the evaluators of bodies', () => {
-  itLong(`agree on random bodies (seed ${SEED})`, async () => {
+  it(`agree on random bodies (seed ${SEED})`, async () => {
     const random = seededStream('evaluators');
     for (let index = 0; index < cases(50); index++) {
       const body = randomBody(random);

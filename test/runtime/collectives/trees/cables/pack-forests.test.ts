@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { growSeeds } from '../../../../../runtime/collectives/trees/cables/grow-seeds.ts';
 import { type Graph, packForests } from '../../../../../runtime/collectives/trees/cables/pack-forests.ts';
-import { itLong } from '../../../../size.ts';
 
 /** A connected multigraph with up to six vertices: a random tree and additional edges, each with a capacity. */
 const anyGraph: fc.Arbitrary<Graph> = fc.integer({ min: 2, max: 6 }).chain((nVertices) => {
@@ -67,7 +66,7 @@ function assertPacking({ nVertices, ends, capacity }: Graph, trees: readonly (re
 }
 
 describe('packing spanning trees', () => {
-  itLong('finds the largest number of trees by the theorem of Tutte and Nash-Williams, on random multigraphs', () => {
+  it('finds the largest number of trees by the theorem of Tutte and Nash-Williams, on random multigraphs', () => {
     fc.assert(
       fc.property(anyGraph, fc.boolean(), (graph, isSeeded) => {
         const most = mostTrees(graph);

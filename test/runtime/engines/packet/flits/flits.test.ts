@@ -7,7 +7,7 @@ import { timeLowerBound } from '../../../../../runtime/collectives/bounds/lower-
 import type { PacketOptions } from '../../../../../runtime/engines/packet/options.ts';
 import { simulatePacket } from '../../../../../runtime/engines/packet/simulate-packet.ts';
 import { writeSchedule } from '../../../../../runtime/engines/written-schedule.ts';
-import { itLong, sample } from '../../../../size.ts';
+import { sample } from '../../../../size.ts';
 import { anyCase, buildAlgorithm, buildTopology } from '../../../collectives/schedule/built.ts';
 import { ANY_OPTIONS } from '../any-options.ts';
 
@@ -194,22 +194,19 @@ const anyOptions: fc.Arbitrary<Partial<PacketOptions>> = fc.record({
 });
 
 describe('flits on any network', () => {
-  itLong(
-    'all arrive, as many as with whole packets, never faster than the bound, with the same result when repeated',
-    () => {
-      fc.assert(
-        fc.property(anyCase, fc.integer({ min: 0, max: 3000 }), anyOptions, ({ network, schedule }, size, options) => {
-          const flits = run(network, schedule, size, options);
-          const sum = (n: Float64Array): number => n.reduce((a, b) => a + b, 0);
-          assert.equal(
-            sum(flits.linkFlits),
-            sum(run(network, schedule, size, { ...options, sharing: 'packet' }).linkFlits),
-          );
-          assert(flits.time >= timeLowerBound(network, size) * (1 - 1e-6));
-          assert.deepEqual(run(network, schedule, size, options), flits);
-        }),
-        { numRuns: 10 },
-      );
-    },
-  );
+  it('all arrive, as many as with whole packets, never faster than the bound, with the same result when repeated', () => {
+    fc.assert(
+      fc.property(anyCase, fc.integer({ min: 0, max: 3000 }), anyOptions, ({ network, schedule }, size, options) => {
+        const flits = run(network, schedule, size, options);
+        const sum = (n: Float64Array): number => n.reduce((a, b) => a + b, 0);
+        assert.equal(
+          sum(flits.linkFlits),
+          sum(run(network, schedule, size, { ...options, sharing: 'packet' }).linkFlits),
+        );
+        assert(flits.time >= timeLowerBound(network, size) * (1 - 1e-6));
+        assert.deepEqual(run(network, schedule, size, options), flits);
+      }),
+      { numRuns: 10 },
+    );
+  });
 });

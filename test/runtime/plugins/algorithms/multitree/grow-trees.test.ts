@@ -6,7 +6,7 @@ import { buildGrid } from '../../../../../runtime/networks/build/grid.ts';
 import { buildNetwork } from '../../../../../runtime/networks/build/network-builder.ts';
 import { type GrowOptions, growTrees } from '../../../../../runtime/plugins/algorithms/multitree/grow-trees.ts';
 import { neighbours } from '../../../../conformance/graph-facts.ts';
-import { itLong, sample } from '../../../../size.ts';
+import { sample } from '../../../../size.ts';
 import { type EdgeLists, edgeLists, linksOf, multitreeFixtures, networkOf, square } from './fixtures.ts';
 
 describe("trees under the paper's rule equal the authors', edge for edge", () => {
@@ -70,7 +70,7 @@ describe('steps per phase, as measured with the authors’ simulator and with it
 });
 
 describe('growing trees', () => {
-  itLong('equals an implementation without optimizations on any grid', () => {
+  it('equals an implementation without optimizations on any grid', () => {
     fc.assert(
       fc.property(grids, options, (network, options) => {
         assert.deepEqual(edgeLists(network, growTrees(network, options)), plainTrees(network, options));
@@ -103,7 +103,7 @@ describe('growing trees', () => {
     );
   });
 
-  itLong('equals the implementation without optimizations on networks with switches', () => {
+  it('equals the implementation without optimizations on networks with switches', () => {
     fc.assert(
       fc.property(switchedNetworks, options, (network, options) => {
         assert.deepEqual(edgeLists(network, growTrees(network, options)), plainTrees(network, options));

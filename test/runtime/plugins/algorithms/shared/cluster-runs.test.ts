@@ -8,7 +8,7 @@ import { clusterLowerBound } from '../../../../../runtime/collectives/bounds/clu
 import { simulateClusterPart } from '../../../../../runtime/engines/cluster-part.ts';
 import { prepareKind } from '../../../../../runtime/operations/prepare.ts';
 import { builtinCatalog } from '../../../../../runtime/plugins/catalog.ts';
-import { itLong, sample } from '../../../../size.ts';
+import { sample } from '../../../../size.ts';
 import { resultOf, specOf } from '../../../operations/collective/timed-text.ts';
 
 const SAME = 1e-6;
@@ -96,7 +96,7 @@ describe('the short way of an algorithm on a cluster', () => {
     }
   });
 
-  itLong('answers on 16,384 GPUs, and says which times are estimates', async () => {
+  it('answers on 16,384 GPUs, and says which times are estimates', async () => {
     for (const [line, isEstimate] of [
       ['allreduce 1 GiB on h100(2048) using hierarchical', false],
       ['allreduce 1 GiB on h100(2048) using halvingDoubling', false],
@@ -110,7 +110,7 @@ describe('the short way of an algorithm on a cluster', () => {
     }
   });
 
-  itLong('lets `best` choose among the algorithms that have one, and says so', async () => {
+  it('lets `best` choose among the algorithms that have one, and says so', async () => {
     const line = 'allgather 1 GiB on a100(512) using';
     const { time, chosen, notes } = resultOf(await specOf(`${line} best`));
     assert.equal(time, resultOf(await specOf(`${line} ${chosen}`)).time);
@@ -118,7 +118,7 @@ describe('the short way of an algorithm on a cluster', () => {
     assert.match(notes!.join(), /has only tried .*`halvingDoubling`/);
   });
 
-  itLong('leaves the run to an engine that the line names, as long as it can', async () => {
+  it('leaves the run to an engine that the line names, as long as it can', async () => {
     const line = 'allreduce 1 MiB on a100(128) using halvingDoubling';
     assert.equal(resultOf(await specOf(`${line}\nfidelity flow`)).engine, 'flow');
   });

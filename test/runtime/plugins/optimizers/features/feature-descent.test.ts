@@ -12,7 +12,6 @@ import { normalized } from '../../../../../runtime/plugins/optimizers/features/l
 import { drawFrequencies } from '../../../../../runtime/plugins/optimizers/features/sampled-kernel.ts';
 import { measureTraining } from '../../../../../runtime/training/loop/measure-training.ts';
 import { startTraining } from '../../../../../runtime/training/loop/start-training.ts';
-import { itLong } from '../../../../size.ts';
 import { bound } from '../../with-defaults.ts';
 
 type Values = Readonly<Record<string, BoundValue>>;
@@ -108,7 +107,7 @@ describe('classification with random features', () => {
     assert(optimized < 0.15 && plain > 0.25, `${optimized} and ${plain}`);
   });
 
-  itLong('with a margin and wrong labels the error decreases exponentially', () => {
+  it('with a margin and wrong labels the error decreases exponentially', () => {
     const task = { side: 64, period: 64, gamma: 0.02, gap: 3, flips: 0.1 };
     const settings = { features: 64, regularization: 0.01, epsilon: 0.01 };
     const runs = Array.from({ length: 200 }, (_, seed) =>

@@ -1,7 +1,6 @@
 /** `syncline weights` repeats stored runs, so problems must keep their bits on every engine. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { itLong } from '../../../../size.ts';
 import { withMath } from '../../../base/vector/with-math.ts';
 import { digestsOf } from './digests.ts';
 
@@ -22,14 +21,14 @@ const RELEASED = {
 };
 
 describe('the bits of the table problems', () => {
-  itLong('are the released ones where Math differs from the kernels', () => {
+  it('are the released ones where Math differs from the kernels', () => {
     assert.deepEqual(
       withMath(Math.fround, () => digestsOf('gradients')),
       RELEASED,
     );
   });
 
-  itLong('are the same without WebAssembly', () => {
+  it('are the same without WebAssembly', () => {
     const script = 'test/runtime/plugins/problems/stored-bits/without-webassembly.ts';
     const printed = execFileSync(process.execPath, ['--import', 'tsx', script], { encoding: 'utf8' });
     assert.deepEqual(JSON.parse(printed), [digestsOf('gradients'), digestsOf('metrics')]);

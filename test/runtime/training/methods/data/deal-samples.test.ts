@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import type { Dataset } from '../../../../../runtime/api/oracles.ts';
 import { createStream } from '../../../../../runtime/base/random/random-stream.ts';
 import { dealByDirichlet, drawDirichlet } from '../../../../../runtime/training/methods/data/deal-samples.ts';
-import { itLong } from '../../../../size.ts';
 import { runText } from '../../../operations/run-text.ts';
 
 const nSamples = 1003;
@@ -42,7 +41,7 @@ describe('samples dealt by a Dirichlet distribution', () => {
     );
   });
 
-  itLong('mixtures have the mean p and the variance p (1 - p) / (concentration + 1)', () => {
+  it('mixtures have the mean p and the variance p (1 - p) / (concentration + 1)', () => {
     const random = createStream(1, 0, 'test');
     const shares = [0.5, 0.3, 0.2];
     for (const concentration of [0.05, 1, 20]) {
@@ -56,7 +55,7 @@ describe('samples dealt by a Dirichlet distribution', () => {
     }
   });
 
-  itLong('make long local training worse if workers have few classes', async () => {
+  it('make long local training worse if workers have few classes', async () => {
     const runs = await runText(
       'train softmaxRegression(digits, split: dirichlet, concentration: c) with localSgd(lr: 0.5, period: 50) across workers(10) for 200 steps',
       'vary c = [0.05, 100]',
