@@ -31,7 +31,10 @@ export const QUICK_PATHS = [
   // Folders of short tests.
   'test/browser/',
   'test/client/',
-  'test/language/semantics/',
+  'test/language/semantics/lines/',
+  'test/language/semantics/names/',
+  'test/language/semantics/operations/',
+  'test/language/semantics/values/',
   'test/runtime/api/',
   'test/runtime/base/',
   'test/runtime/charts/',

@@ -13,7 +13,7 @@ import { boundKind } from '../../runtime/bodies/bind-kinds.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { type Folder, inFolderWithSharedPlugins } from '../cli/call-cli.ts';
 import { anyExperimentOf } from '../language/experiment-of.ts';
-import { cases } from '../size.ts';
+import { cases, IS_REDUCED } from '../size.ts';
 import { DIFFERENCES, WITHOUT_EFFECT } from './differences.ts';
 import {
   experimentName,
@@ -26,7 +26,6 @@ import {
   studyFiles,
   TWINS,
   type Twin,
-  VERSIONS,
   type Version,
 } from './studies.ts';
 
@@ -108,11 +107,14 @@ const BUILT_IN_DATA: Readonly<Record<FamilyName, string>> = {
   softmax: 'iris',
 };
 
+/** The quick size runs no plugins, whose processes take most of the time. */
+const RUN_TWINS = TWINS.filter((twin) => twin !== 'plugin' || !IS_REDUCED);
+
 describe('twins of built-in problems', () => {
   it('agree in numbers, answers, notes, columns, cautions, explanations and weights', () =>
     inFolderWithSharedPlugins(FILES, async (folder) => {
       const reports: ExperimentReport[] = [];
-      for (const version of VERSIONS) {
+      for (const version of ['builtIn', ...RUN_TWINS] as const) {
         const { stdout, stderr } = await folder.call([
           'run',
           fileOf(version),
@@ -126,7 +128,7 @@ describe('twins of built-in problems', () => {
       const found = { written: new Set<string>(), plugin: new Set<string>() };
       for (const [index, family] of FAMILY_NAMES.entries()) {
         const observed: Observations[] = [];
-        for (const version of VERSIONS) {
+        for (const version of ['builtIn', ...RUN_TWINS] as const) {
           const reportOf = (study: StudyName) =>
             reports.find(({ experiment }) => experiment === experimentName(family, version, study)) as ExperimentReport;
           // Each of these commands starts a process.
@@ -136,9 +138,10 @@ describe('twins of built-in problems', () => {
         const [builtIn, ...twins] = observed;
         assert.equal(builtIn['caution on overfitting'], true);
         assert.notEqual(builtIn['harmful change'], false);
-        for (const [k, twin] of TWINS.entries()) for (const name of differing(builtIn, twins[k])) found[twin].add(name);
+        for (const [k, twin] of RUN_TWINS.entries())
+          for (const name of differing(builtIn, twins[k])) found[twin].add(name);
       }
-      for (const twin of TWINS) assert.deepEqual([...found[twin]].sort(), listed(twin, 'observations'), twin);
+      for (const twin of RUN_TWINS) assert.deepEqual([...found[twin]].sort(), listed(twin, 'observations'), twin);
     }));
 
   it('do not recommend a learning rate at which the test loss of a written softmax overflows', () => {
