@@ -36,6 +36,7 @@ const numpy = (script: string, ...args: readonly string[]) => ({
 const link = 'bandwidth: 16 GB/s, latency: 150 ns';
 
 const PARTICLES = fileURLToPath(new URL('particles.syncline', import.meta.url));
+const TUNING = fileURLToPath(new URL('tuning.syncline', import.meta.url));
 const PLAN = ['plan-training', 'llama3-8b', '--on', 'h100(8)'];
 
 const ROWS: readonly Row[] = [
@@ -105,6 +106,17 @@ const ROWS: readonly Row[] = [
   search e = 1e-9 .. 1 log
   minimize loss within 60 runs`,
     peer: { ...numpy('search-optuna.py', '60'), label: 'Optuna' },
+  },
+  {
+    name: 'three optimizers without tuning',
+    lines: '',
+    args: ['run', TUNING],
+  },
+  {
+    name: 'three optimizers with --tune',
+    lines: '',
+    args: ['run', TUNING, '--tune'],
+    peer: numpy('tuning-numpy.py'),
   },
   {
     name: 'accelerated gossip, 1e7 edges',
