@@ -1,7 +1,10 @@
-/** A quotation directly below an experiment of the manual is the beginning of its answer. */
+/**
+ * A quotation directly below an experiment of the manual is the beginning of its answer in a pipe. Tutorials instead
+ * show the whole answer of a terminal, in the first `text` block after the experiment.
+ */
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import type { ExperimentReport } from '../runtime/api/report.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { CHARTS_FOLDER, chartFilesOf, illustratedExamples, illustratedPages } from '../scripts/docs/example-charts.ts';
@@ -9,6 +12,7 @@ import { examplesOf } from '../scripts/site/examples-of-page.ts';
 import { pagesIn, piecesOf } from '../scripts/site/markdown.ts';
 import { assertClaims, assertRuns } from './examples/assert-claims.ts';
 import { plannedFile } from './examples/planned-file.ts';
+import { shownAnswer, shownBlocksOf } from './examples/shown-answer.ts';
 import { itLong } from './size.ts';
 
 /** The examples of the written reference show one rule each, so they need no claim. */
@@ -47,6 +51,37 @@ describe('the answers of the manual', () => {
   }
 });
 
+describe('the answers of the tutorials', () => {
+  const tutorials = pagesIn('docs/tutorial');
+  const answers = tutorials.flatMap((page) => {
+    const markdown = readFileSync(page, 'utf8');
+    const pieces = piecesOf(markdown);
+    return examplesOf(markdown).flatMap(({ piece, text }) => {
+      const [untilNextCode] = pieces
+        .slice(piece + 1)
+        .join('')
+        .split('```syncline');
+      const [shown] = shownBlocksOf(untilNextCode);
+      return shown ? [{ page, text, shown }] : [];
+    });
+  });
+
+  it('are found, and none is quoted from a pipe', () => {
+    assert.ok(answers.length > 0);
+    assert.deepEqual(
+      quotations.filter(({ page }) => tutorials.includes(page)),
+      [],
+    );
+  });
+
+  for (const { page, text, shown } of answers) {
+    it(`${page}: ${/^experiment \w+/m.exec(text)?.[0]}`, async () => {
+      const [report] = await reportsOf(text, assertRuns);
+      assert.equal(shown, shownAnswer(report));
+    });
+  }
+});
+
 describe('the claims of the written reference', () => {
   for (const page of writtenReference) {
     for (const { text } of examplesOf(readFileSync(page, 'utf8'))) {
@@ -61,7 +96,30 @@ describe('the claims of the written reference', () => {
 /** Other versions of Node round some functions differently, which moves the curves of chaotic trainings. */
 const DRAWS_ALIKE = process.versions.node.startsWith('20.') && process.arch === 'x64';
 
+/** A single letter or a short form that only the author of the file understands, alone or before its value. */
+const ABBREVIATION = /^(?:[a-zA-Z]|alg|how|kappa|net|op|opt)(?: = .*)?$/;
+/** A call of a function on a text, such as `linkBytes("global")`. Calls of components name candidates. */
+const EXPRESSION = /\w\(&quot;|\w\("/;
+/** The name of a metric in a file, such as `testAccuracy`. */
+const METRIC = /\bwallClock|\bbytes[A-Z]|[a-z](?:Accuracy|Bandwidth|Error|Flops|Loss|Norm|Time)\b/;
+
 describe('the charts of guides and tutorials', () => {
+  it('have titles, axes and legends in words', () => {
+    for (const name of readdirSync(CHARTS_FOLDER)) {
+      const svg = readFileSync(`${CHARTS_FOLDER}/${name}`, 'utf8');
+      const texts = [...svg.matchAll(/<text .*?<\/text>/g)].map(([text]) => text.replace(/<.*?>/g, ''));
+      for (const text of texts)
+        for (const code of [ABBREVIATION, EXPRESSION, METRIC]) assert.doesNotMatch(text, code, `${name}: ${text}`);
+    }
+  });
+
+  it('have a written title, which their links repeat', () => {
+    const links = illustratedPages().flatMap((page) => [...readFileSync(page, 'utf8').matchAll(/^!\[Chart: (.*)\]/gm)]);
+    assert.equal(links.length, readdirSync(CHARTS_FOLDER).length);
+    // A generated title, such as `time over size` or the name of the experiment, begins with a small letter.
+    for (const [, title] of links) assert.match(title, /^[A-Z0-9]\S* \S/);
+  });
+
   for (const page of illustratedPages()) {
     for (const { text } of illustratedExamples(page)) {
       itLong(`${page}: ${/^experiment \w+/m.exec(text)?.[0]}`, async () => {

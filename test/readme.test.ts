@@ -21,19 +21,16 @@ describe('the README', () => {
     }),
   );
 
-  for (const [file, rival] of Object.entries({ 'README.md': '0', 'docs/tutorial/study.md': '2' })) {
-    itLong(`has the answer and the explanation that the study of ${file} gives`, () => {
-      const page = readFileSync(file, 'utf8');
-      const [answer, explanation] = [...page.matchAll(/^> (.*)/gm)].map(([, quoted]) => quoted);
-      return inFolder({ 'a.syncline': blocksOf(page, 'syncline').join('\n') }, async ({ call }) => {
-        const study = ['a.syncline', 'study', '--format', 'json'];
-        const report = JSON.parse((await call(['run', ...study])).stdout);
-        assert.equal(report.answer.text.slice(0, answer.length), answer);
-        const explained = JSON.parse((await call(['explain', ...study, '--point', '1', '--point', rival])).stdout);
-        assert.equal(explained.comparison.slice(0, explanation.length), explanation);
-      });
+  itLong('has the answer and the explanation that its study gives', () => {
+    const [answer, explanation] = [...readme.matchAll(/^> (.*)/gm)].map(([, quoted]) => quoted);
+    return inFolder({ 'a.syncline': blocksOf(readme, 'syncline').join('\n') }, async ({ call }) => {
+      const study = ['a.syncline', 'study', '--format', 'json'];
+      const report = JSON.parse((await call(['run', ...study])).stdout);
+      assert.equal(report.answer.text.slice(0, answer.length), answer);
+      const explained = JSON.parse((await call(['explain', ...study, '--point', '1', '--point', '0'])).stdout);
+      assert.equal(explained.comparison.slice(0, explanation.length), explanation);
     });
-  }
+  });
 
   itLong('has a winner that survives tuning in its study', () =>
     inFolder({ 'a.syncline': blocksOf(readme, 'syncline')[0] }, async ({ call }) => {

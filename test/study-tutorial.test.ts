@@ -11,9 +11,11 @@ import { runExperiment } from '../runtime/operations/run-experiment.ts';
 import { searchInThread } from '../runtime/operations/search/search-in-thread.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { createReport } from '../runtime/report/create-report.ts';
+import { inFolder } from './cli/call-cli.ts';
 import { plannedFile } from './examples/planned-file.ts';
+import { shownAnswer, shownBlocksOf } from './examples/shown-answer.ts';
 import { explainHere } from './runtime/operations/explain/sweep-here.ts';
-import { IS_EXHAUSTIVE, itLong } from './size.ts';
+import { itLong } from './size.ts';
 
 const FEWER_BYTES = 2;
 const services = { catalog: builtinCatalog, analyze: createAnalyzer(builtinCatalog) };
@@ -43,26 +45,34 @@ async function reportOf(text: string, name: string): Promise<ExperimentReport> {
 }
 
 describe('the study tutorial', () => {
+  const page = readFileSync('docs/tutorial/study.md', 'utf8');
+  const typed = [...page.matchAll(/```syncline\n(.*?)```/gs)].map(([, block]) => block).join('\n');
+
+  it('quotes the explanation that its command prints', () =>
+    inFolder({ 'study.syncline': typed }, async ({ call }) => {
+      const [, command, quoted] = /^syncline (explain .*?)$.*?^> (.*?)$/ms.exec(page) ?? assert.fail();
+      const { stdout } = await call(command.split(' '));
+      assert.equal(stdout.slice(0, quoted.length), quoted);
+    }));
+
   itLong('quotes the edit of Apply, and the answers after it', async () => {
-    const page = readFileSync('docs/tutorial/study.md', 'utf8');
-    const typed = [...page.matchAll(/```syncline\n(.*?)```/gs)].map(([, block]) => block).join('\n');
     const [, section] = page.split('## Apply a change');
     const [, written] = /writes `(.*?)`/.exec(section) ?? assert.fail(section);
-    const [afterOne, afterTuning] = [...section.matchAll(/^> (.*)/gm)].map(([, quoted]) => quoted);
+    const [afterOne, afterTuning] = shownBlocksOf(section);
 
     const oneTuned = await applyRate(typed, FEWER_BYTES);
     assert.ok(oneTuned.includes(written), oneTuned);
-    assert.equal((await reportOf(oneTuned, 'study')).answer?.text.slice(0, afterOne.length), afterOne);
-
-    const [, tunedRate] = /the tuned rate, `(.*?)`/.exec(section) ?? assert.fail(section);
-    const allTuned = typed.replaceAll('lr: 3', tunedRate);
-    const [claim] = (await reportOf(allTuned, 'seeds')).expectations;
-    assert.ok(claim.passed, claim.detail);
+    assert.equal(afterOne, shownAnswer(await reportOf(oneTuned, 'study')));
 
     const offer = await offerTuning({ uri: 'memory:/e.syncline', text: oneTuned, experiment: 'study' }, services);
     assert.equal(offer.experiment, 'studyTuned');
-    if (!IS_EXHAUSTIVE) return;
-    const { answer } = await reportOf(applyEdits(oneTuned, offer.edits), offer.experiment);
-    assert.equal(answer?.sentences?.[0].text, afterTuning);
+    assert.equal(afterTuning, shownAnswer(await reportOf(applyEdits(oneTuned, offer.edits), offer.experiment)));
+  });
+
+  it('repeats each method at its tuned rate', () => {
+    const rates = [...page.matchAll(/^([a-z]+)([A-Z][a-z]+) \(lr = ([\d.]+)\) {2}/gm)];
+    assert.equal(rates.length, 3);
+    for (const [, first, second, rate] of rates)
+      assert.match(typed, new RegExp(`"${first} ${second.toLowerCase()}", .*\\(lr: ${rate}[,)]`));
   });
 });

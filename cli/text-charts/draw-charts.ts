@@ -12,7 +12,7 @@ import { FORMS } from '../../runtime/charts/drawing/chart-forms.ts';
 import { chartHeading } from '../../runtime/charts/drawing/chart-heading.ts';
 import { chartNote, plotNote } from '../../runtime/charts/drawing/chart-note.ts';
 import { facetsOf, heatmapsOf } from '../../runtime/charts/drawing/facets.ts';
-import { labelledSeries, withChosen } from '../../runtime/charts/drawing/series-looks.ts';
+import { labelledSeries, legendText } from '../../runtime/charts/drawing/series-looks.ts';
 import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
 import { wrappedText } from '../../runtime/charts/drawing/wrapped-text.ts';
 import { networksInWords } from '../../runtime/charts/network/networks-in-words.ts';
@@ -94,7 +94,7 @@ function plotLines(chart: ChartModel, width: number, paint: Paint): readonly str
   if (chart.isStacked) return drawStacks(chart, width, paint);
   const series = labelledSeries(chart.series).map((one) => ({
     ...one,
-    name: plainText(unicodeText(withChosen(one.name, one))),
+    name: plainText(unicodeText(legendText(one.name, one))),
   }));
   const labelOf = (name: string): string => series[chart.series.findIndex((one) => one.name === name)]?.name ?? name;
   const late = chart.unreached?.map((one) => ({ ...one, series: labelOf(one.series) }));

@@ -9,8 +9,8 @@ const typed = [...page.matchAll(/```syncline\n(.*?)```/gs)].map(([, block]) => b
 describe('the tutorial on collectives', () => {
   it('has commands that succeed without a warning', () =>
     inFolder({ 'ring.syncline': typed }, async ({ call }) => {
-      const commands = [...page.matchAll(/^syncline (.*)$/gm)].map(([, line]) => line.split(' '));
-      assert.equal(commands.length, 2);
+      const commands = [...page.matchAll(/^syncline (.*?)(?: > .*)?$/gm)].map(([, line]) => line.split(' '));
+      assert.equal(commands.length, 3);
       for (const words of commands) {
         const { code, stdout } = await call(words);
         assert.equal(code, 0, stdout);

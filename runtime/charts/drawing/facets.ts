@@ -66,15 +66,16 @@ export function heatmapsOf(model: HeatmapModel): readonly (HeatmapModel & Colour
   }));
 }
 
-/** A plot with the legend of the whole grid. Chosen settings that differ are listed in the order of the plots. */
+/** A plot with the legend of the whole grid. A chosen setting that differs names its plots: `2 for dense and 8 for sparse`. */
 export function legendPlot(model: SeriesChartModel): SeriesChartModel {
   if (!model.facets) return model;
   const plots = facetsOf(model);
   const series = acrossFacets(model.series).map((group, index) => {
     const names = new Set(group.flatMap(({ chosen = {} }) => Object.keys(chosen)));
     const chosen = [...names].map((name) => {
-      const values = plots.map((plot) => plot.series[index].chosen?.[name] ?? '–');
-      return [name, new Set(values).size === 1 ? values[0] : `${andList(values)} by plot`];
+      const values = plots.map((plot) => plot.series[index].chosen?.[name]);
+      const ofPlots = values.flatMap((value, k) => (value === undefined ? [] : [`${value} for ${plots[k].title}`]));
+      return [name, new Set(values).size === 1 ? values[0] : andList(ofPlots)];
     });
     return { ...(group.find(({ points }) => points.length > 0) ?? group[0]), chosen: Object.fromEntries(chosen) };
   });

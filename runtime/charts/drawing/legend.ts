@@ -6,7 +6,7 @@ import { commonUnit, formatQuantity, shownUnit } from '../../base/units/format.t
 import { FORMS, styleOf } from './chart-forms.ts';
 import { legendPlot } from './facets.ts';
 import { hatchedBar } from './marks.ts';
-import { seriesLooks, withChosen } from './series-looks.ts';
+import { legendText, seriesLooks } from './series-looks.ts';
 import { isStrokes } from './series-style.ts';
 import { type Ink, rectangle, type Shape } from './shape.ts';
 import { spanShapes } from './timeline-rows.ts';
@@ -42,7 +42,7 @@ export function seriesLegend(chart: SeriesChartModel): readonly LegendEntry[] {
 
 /** The parts of a single stacked bar have their values in the legend, because most are too short for a text. */
 function labelOf({ isStacked, timeline, series, y }: SeriesChartModel, index: number): string {
-  if (!isStacked) return withChosen(seriesLooks(series)[index].label, series[index]);
+  if (!isStacked) return legendText(seriesLooks(series)[index].label, series[index]);
   const { name, points } = series[index];
   return points.length === 1 && !timeline ? `${name} ${formatQuantity(points[0].y, shownUnit(y), 3)}` : name;
 }

@@ -5,6 +5,7 @@
 
 import type { ChartSeries, SeriesLook } from '../../api/report.ts';
 import { GREEK_NAMES } from '../../base/text/latex-text.ts';
+import { withNamesInWords } from '../../base/text/name-in-words.ts';
 import { TEX_SYMBOLS } from '../../base/text/tex-symbols.ts';
 import { columnsOf, shortLabels } from './short-labels.ts';
 
@@ -61,9 +62,10 @@ export const labelledSeries = (series: readonly ChartSeries[]): readonly ChartSe
 export const chosenTexts = ({ chosen = {} }: Pick<ChartSeries, 'chosen'>): readonly string[] =>
   Object.entries(chosen).map(([name, value]) => `${name} = ${value}`);
 
-/** `momentum (lr = 0.1, β = 0.9)`, with the Greek letters of algorithm boxes. */
-export function withChosen(label: string, series: ChartSeries): string {
+/** `momentum (lr = 0.1, β = 0.9)`, with the Greek letters of algorithm boxes. A quantity is in words, as at the axis. */
+export function legendText(label: string, series: ChartSeries): string {
+  const words = series.quantity ? withNamesInWords(label, [series.quantity]) : label;
   const symbolOf = (name: string): string => (GREEK_NAMES.includes(name) && TEX_SYMBOLS.get(name)) || name;
   const chosen = Object.entries(series.chosen ?? {}).map(([name, value]) => `${symbolOf(name)} = ${value}`);
-  return chosen.length > 0 && !series.role ? `${label} (${chosen.join(', ')})` : label;
+  return chosen.length > 0 && !series.role ? `${words} (${chosen.join(', ')})` : words;
 }

@@ -21,7 +21,7 @@ import { drawnAxes } from '../drawing/drawn-axes.ts';
 import { facetColumns, facetsOf, heatmapsOf, legendPlot } from '../drawing/facets.ts';
 import { firstExtended } from '../drawing/layers.ts';
 import { isOmitted } from '../drawing/log-scale.ts';
-import { seriesLooks, withChosen } from '../drawing/series-looks.ts';
+import { legendText, seriesLooks } from '../drawing/series-looks.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
 import { cutAxis } from '../drawing/timeline-rows.ts';
 import { networksView } from '../network/networks-vega-lite.ts';
@@ -101,7 +101,7 @@ function viewOf(chart: ChartModel): Specification {
   const plots = facetsOf(chart).map((plot) => {
     const series = plot.series.map((one, i) => {
       const look = seriesLooks(plot.series)[i];
-      const textOf = (name: string): string => unicodeText(withChosen(name, entries[i]));
+      const textOf = (name: string): string => unicodeText(legendText(name, entries[i]));
       return { ...one, name: textOf(one.name), ...(!one.role && { look: { ...look, label: textOf(look.label) } }) };
     });
     return { title: unicodeText(plot.title), view: seriesView(withinLimits({ ...plot, series })) };

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { ChartSeries, SeriesChartModel } from '../../../../runtime/api/report.ts';
+import { joinFacets } from '../../../../runtime/charts/drawing/facets.ts';
 import { levelLegend, sampleOf, seriesLegend } from '../../../../runtime/charts/drawing/legend.ts';
 
 const axis = (label: string, unit = '') => ({ label, unit, scale: 'linear' as const });
@@ -31,6 +32,30 @@ describe('legend of a chart', () => {
         ['a', 0],
         ['b', 2],
       ],
+    );
+  });
+
+  it('names a quantity in words', () => {
+    const model = chart('line', ...['loss', 'testLoss'].map((quantity) => ({ name: quantity, quantity, points })));
+    assert.deepEqual(
+      seriesLegend(model).map(({ label }) => label),
+      ['loss', 'test loss'],
+    );
+  });
+
+  it('names the plots of a grid in which a tuned setting differs', () => {
+    const plot = (title: string, ...series: readonly ChartSeries[]) => ({
+      value: title,
+      model: { ...chart('line', ...series), title },
+    });
+    const tuned = (name: string, lr: string): ChartSeries => ({ name, points, chosen: { lr } });
+    const grid = joinFacets('', 'data', [
+      plot('dense', tuned('sgd', '2'), tuned('adam', '1')),
+      plot('sparse', tuned('sgd', '8'), tuned('adam', '1'), tuned('lion', '4')),
+    ]);
+    assert.deepEqual(
+      seriesLegend(grid).map(({ label }) => label),
+      ['sgd (lr = 2 for dense and 8 for sparse)', 'adam (lr = 1)', 'lion (lr = 4 for sparse)'],
     );
   });
 
