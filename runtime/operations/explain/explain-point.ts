@@ -54,7 +54,7 @@ export function explainPoint(
   const spec = withRealSwitches(withDelegate(given, catalog), catalog);
   const baseline = runBaseline(catalog, spec);
   if (!baseline.ok) return baseline;
-  const { result, topology, network, use, levels, trialOf, nSteps } = baseline.value;
+  const { result, topology, network, use, levels, trialOf, nSteps, nOtherRanks = 0 } = baseline.value;
   const trials = rivalSets?.flatMap((set) => trialOf?.({ ...set, selection: 'rival' }) ?? []) ?? baseline.value.trials;
   const time = result.metrics.time ?? 0;
   const { changes, untried, nSimulations } = runTrials(trials, time, onProgress);
@@ -80,6 +80,7 @@ export function explainPoint(
       .flatMap((cable) => cables[cable].links.filter(({ utilization }) => utilization !== 0))
       .sort((a, b) => (b.utilization ?? 0) - (a.utilization ?? 0)),
     idleLinks: use.utilization ? idle : null,
+    ...(nOtherRanks > 0 && { nOtherRanks }),
     nSteps,
     nSimulations,
     cables,

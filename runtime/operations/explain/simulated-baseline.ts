@@ -64,6 +64,7 @@ export function simulatedBaseline(
       ...(!isFitted && { trialOf }),
       trials,
       nSteps: schedule.nSteps,
+      nOtherRanks: network.shape.nRanks - collective.network.shape.nRanks,
       untried: isFitted ? [{ reason: 'fittedNetwork' }] : [],
     },
   };

@@ -31,7 +31,7 @@ export interface Trial {
 }
 
 /** A point that has run. */
-export interface Baseline extends Pick<Explanation, 'nSteps' | 'untried'> {
+export interface Baseline extends Pick<Explanation, 'nSteps' | 'untried' | 'nOtherRanks'> {
   readonly result: Extract<PointResult, { ok: true }>;
   /** For a placed job, the whole network. */
   readonly topology: BoundKind<TopologyDescriptor>;

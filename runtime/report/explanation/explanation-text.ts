@@ -41,21 +41,26 @@ export const limitationsText = ({ untried, time }: Explanation): string =>
   time > 0 ? untried.map(untriedText).join(' ') : '';
 
 export function causesText(explanation: Explanation, byteUnit: string): string {
-  const { time, changes, idleLinks } = explanation;
+  const { time, changes } = explanation;
   if (time === 0) return 'It takes no time.';
   const [main, ...others] = causesOf(changes);
   const slower = changes.filter(({ gain }) => gain <= -NOTICEABLE);
-  const nIdle = idleLinks?.length ?? 0;
   return [
     ...(main
       ? mainCause(main, explanation, byteUnit)
       : [`No change that was tried saves ${percentText(MIN_GAIN)} of its ${timeText(time)}.`]),
     ...others.map((change) => `${conditionOf(change, explanation)} instead, it takes ${outcomeOf(change)}.`),
     ...slower.map((change) => `${conditionOf(change, explanation)}, it is slower: ${outcomeOf(change)}.`),
-    ...(nIdle > 0
-      ? [`The algorithm leaves ${countText(nIdle)} of ${countText(countLinks(explanation))} directed links idle.`]
-      : []),
+    ...idleText(explanation),
   ].join(' ');
+}
+
+/** No algorithm can use the cables of ranks that are not in its job. */
+function idleText(explanation: Explanation): readonly string[] {
+  const { idleLinks, nOtherRanks } = explanation;
+  if (!idleLinks?.length) return [];
+  const idle = `${countText(idleLinks.length)} of ${countText(countLinks(explanation))} directed links idle`;
+  return [nOtherRanks ? `The job runs on a part of the network, and leaves ${idle}.` : `The algorithm leaves ${idle}.`];
 }
 
 const outcomeOf = (change: Change): string =>

@@ -5,6 +5,7 @@
  * removes most, and then the one with the fewest cables.
  */
 import {
+  type Cable,
   type CableChange,
   type Change,
   type Explanation,
@@ -81,9 +82,36 @@ function sameCables(change: CableChange, slow: Explanation, fast: Explanation): 
   const used = usedCables(fast);
   if (change.selection === 'all') return used;
   const levels = wholeLevels(change, slow);
-  if (levels) return used.filter((cable) => levels.includes(fast.cables[cable].level));
+  if (levels) {
+    const matching = matchingLevels(levels, slow, fast);
+    return used.filter((cable) => matching.includes(fast.cables[cable].level));
+  }
   const changed = new Set(change.cables);
   return haveSameCables(slow, fast) ? used.filter((cable) => changed.has(cable)) : undefined;
+}
+
+const isAboveRanks = ({ level }: Cable): boolean => /uplink|inter-switch/.test(level);
+
+/** One cable of each level that the other network lacks. */
+const ownLevels = ({ cables }: Explanation, other: Explanation): readonly Cable[] => {
+  const shared = new Set(other.cables.map(({ level }) => level));
+  return [...new Map(cables.map((cable) => [cable.level, cable])).values()].filter(({ level }) => !shared.has(level));
+};
+
+/**
+ * The levels of `fast` that correspond to these levels of `slow`. Names depend on the network: NVLinks are host cables
+ * in one node, and intra-node cables in two. A level with another name matches the one with the nearest bandwidth.
+ */
+export function matchingLevels(levels: readonly string[], slow: Explanation, fast: Explanation): readonly string[] {
+  const unmatched = ownLevels(slow, fast);
+  const renamed = ownLevels(fast, slow).filter((cable) => {
+    const distance = ({ bandwidth }: Cable): number => Math.abs(Math.log(bandwidth / cable.bandwidth));
+    const [nearest] = unmatched
+      .filter((other) => isAboveRanks(other) === isAboveRanks(cable))
+      .sort((a, b) => distance(a) - distance(b));
+    return levels.includes(nearest?.level);
+  });
+  return [...levels, ...renamed.map(({ level }) => level)];
 }
 
 /** The changes that the point `own` must still try for a comparison with `other`, within its limit of simulations. */

@@ -26,9 +26,12 @@ export function stepsReason(duel: Duel): string | undefined {
   const isRankedByRows = ({ ranked, runs }: Side): boolean =>
     ranked.earliest === undefined && Math.abs(Number(ranked.value) / meanOf(runs, label) - 1) < ROUNDING;
   if (!isRankedByRows(winner) || !isRankedByRows(rival) || areEqual(ownSteps, rivalSteps)) {
-    if (isCheaper) return `A ${perStep}${unit === 's' ? mainActivity(duel) : ''}`;
     // Equal curves can arrive apart if the cost of a step changes during the run.
     const [ownEnd, rivalEnd] = [winner, rival].map(({ runs }) => meanOf(runs, criterion.levelOf?.label ?? 'steps'));
+    // The lead is the product of two factors, and the larger one is the reason.
+    const leastLead = (rival.ranked.earliest ?? Number(rival.ranked.value)) / Number(winner.ranked.value);
+    const stepsMatterMore = ownEnd !== rivalEnd && leastLead > (rivalCost / ownCost) ** 2;
+    if (isCheaper && !stepsMatterMore) return `A ${perStep}${unit === 's' ? mainActivity(duel) : ''}`;
     return ownEnd === rivalEnd ? undefined : `${winner.name} needs fewer steps; a ${perStep}`;
   }
   const counts = [rivalSteps, ownSteps].map((steps) =>
