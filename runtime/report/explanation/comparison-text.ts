@@ -16,6 +16,7 @@ import {
   byteUnitOf,
   cablesName,
   countLinks,
+  countNics,
   countText,
   isLimit,
   maxBytes,
@@ -196,10 +197,9 @@ function idleDifference(slow: NamedExplanation, fast: NamedExplanation): readonl
 }
 
 function idleNics(slow: NamedExplanation): readonly string[] {
-  const nics = slow.cables.filter(({ level }) => level === 'NIC cable');
-  const sending = nics.filter(({ vertices, links }) => links.at(vertices[0] < vertices[1] ? 0 : -1)?.bytes);
-  if (sending.length === 0 || sending.length === nics.length) return [];
-  return [`${nameOf(slow)} sends through ${countText(sending.length)} of ${countText(nics.length)} NICs.`];
+  const { nNics, nSending } = countNics(slow);
+  if (nSending === 0 || nSending === nNics) return [];
+  return [`${nameOf(slow)} sends through ${countText(nSending)} of ${countText(nNics)} NICs.`];
 }
 
 function stepDifference(slow: NamedExplanation, fast: NamedExplanation): readonly string[] {

@@ -14,7 +14,7 @@ import {
   type RivalSet,
 } from '../../api/explanation.ts';
 import { areEqual } from '../comparison/verdict.ts';
-import { usedCables, wholeLevels } from './words.ts';
+import { countNics, usedCables, wholeLevels } from './words.ts';
 
 /** Changes that remove this much less of the gap than the best one count as equal, and the most specific one is named. */
 const EQUAL = 0.01;
@@ -69,12 +69,19 @@ function timeAfter(change: Change, slow: Explanation, fast: Explanation): number
         ? untried.kind === change.kind
         : untried.reason !== 'fittedNetwork' && OF_ENGINE.includes(change.kind),
     );
-    return own.at(0)?.time ?? (isUnknown ? undefined : fast.time);
+    const hasSameCost = change.kind === 'channels' && leavesAsManyNicsIdle(fast, slow);
+    return own.at(0)?.time ?? (isUnknown || hasSameCost ? undefined : fast.time);
   }
   const cables = sameCables(change, slow, fast);
   if (!cables) return undefined;
   if (cables.every((cable) => fast.cables[cable][change.kind] === 0)) return fast.time;
   return own.filter(isCableChange).find((other) => String(other.cables) === String(cables))?.time;
+}
+
+/** An algorithm without `channels` cannot try more of them, but may need them as much. */
+function leavesAsManyNicsIdle(fast: Explanation, slow: Explanation): boolean {
+  const [own, other] = [fast, slow].map(countNics);
+  return own.nSending > 0 && own.nSending / own.nNics <= other.nSending / other.nNics;
 }
 
 /** The used cables of `fast` that a change of `slow` concerns. Different networks share only their levels. */

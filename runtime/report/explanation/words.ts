@@ -131,6 +131,13 @@ export function cableFacts(cable: Cable, byteUnit: string): string {
   ].join(', ');
 }
 
+/** The NICs, and those through which the collective is known to send. */
+export function countNics({ cables }: Explanation): { readonly nNics: number; readonly nSending: number } {
+  const nics = cables.filter(({ level }) => level === 'NIC cable');
+  const sending = nics.filter(({ vertices, links }) => links.at(vertices[0] < vertices[1] ? 0 : -1)?.bytes);
+  return { nNics: nics.length, nSending: sending.length };
+}
+
 export const countLinks = ({ cables }: Explanation): number =>
   cables.flatMap(({ links }) => links).reduce((sum, { lanes }) => sum + lanes, 0);
 

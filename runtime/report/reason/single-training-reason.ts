@@ -8,6 +8,8 @@ import { percentText } from '../explanation/words.ts';
 
 /** A loss is still falling if at least this fraction of its decrease is in the second half of the run. */
 const MIN_LATE_DECREASE = 0.2;
+/** It has left a plateau and converged if the last quarter has a smaller fraction of the decrease in the second half. */
+const MIN_FINAL_DECREASE = 0.05;
 
 /** What the slowest training spends most of its time on, and a link that stands out. */
 export function timeReason({ answer, progress }: ExperimentReport): string | undefined {
@@ -35,6 +37,8 @@ export function curveReason({ charts }: ExperimentReport): string | undefined {
   const late = samples.filter(({ x }) => Number(x) >= Number(last.x) / 2);
   const share = (late[0].y - last.y) / (samples[0].y - last.y);
   const isFalling = late.every(({ y }, i) => y < (late[i - 1] ?? samples[0]).y);
-  if (!isFalling || share < MIN_LATE_DECREASE) return undefined;
+  const lastQuarter = samples.findLast(({ x }) => Number(x) <= 0.75 * Number(last.x)) ?? samples[0];
+  const hasConverged = lastQuarter.y - last.y < MIN_FINAL_DECREASE * (late[0].y - last.y);
+  if (!isFalling || share < MIN_LATE_DECREASE || hasConverged) return undefined;
   return `The loss is still falling: ${percentText(share)} of its decrease comes after step ${withCommas(Number(late[0].x))}.`;
 }
