@@ -1,6 +1,10 @@
 /** Offers an edit for a listed change only if the edited text plans the training that was measured. */
 
-import { type ChangeCandidate, changeCandidates } from '../../language/editor/write/change/change-candidates.ts';
+import {
+  type ChangeCandidate,
+  changeCandidates,
+  keptConstants,
+} from '../../language/editor/write/change/change-candidates.ts';
 import { lineEdits } from '../../language/fixes/changed-lines.ts';
 import { applyEdits as editText } from '../../language/syntax/source-tokens.ts';
 import type { ChangeOffer, ChangeQuestion } from '../../runtime/api/change-request.ts';
@@ -108,6 +112,7 @@ async function offerOf(
     best.form === 'copy' && 'Copies the declared call into the experiment.',
     best.nAddedPoints > 0 && `Adds ${count(best.nAddedPoints, 'point')}.`,
     alsoChanged.length > 0 && `Also changes ${andList(alsoChanged)}.`,
+    ...keptConstants(proposal.point, best).map((name) => `Other lines keep the old value of \`${name}\`.`),
     importers.length > 0 && `Can affect ${andList(importers)}.`,
     hasOtherSeeds && 'The file now has other seeds.',
   ];

@@ -79,12 +79,24 @@ describe('the reason under the answer', () => {
     );
   });
 
+  it('names the steps if they matter more than a slightly cheaper step', async () => {
+    const report = await reportOf(
+      'train quadratic([1]) with m across workers(2, computeTime: t) until loss <= 0.01 every 10 steps',
+      'vary (m, t) = [(sgd(0.01), 11 ms), (momentum(0.05, 0.5), 10 ms)]',
+    );
+    // As above, they need 195 and 18 steps.
+    assert.match(reasonOf(report), /^`momentum` needs fewer steps; a step takes 10 ms/);
+  });
+
   it('gives no time if the criterion is another one', async () => {
     assert.equal(reasonOf(await timed('sgd(0.1), localSgd(0.2, period: 4)', 'for 8 steps', 'minimize loss')), '');
   });
 
   it('says that a loss is still falling only if it is', async () => {
     assert.match(reasonOf(await reportOf(training('sgd(0.001)'))), /50 % of its decrease comes after step 5\./);
+    // Gradient descent leaves the saddle at 0 soon after step 80, and then converges.
+    const saddle = 'diagonalLinearNetwork(gaussianRegression(samples: 20, features: 1, noise: 0), scale: 1e-6)';
+    assert.equal(reasonOf(await reportOf(`train ${saddle} with sgd(0.05) for 160 steps`)), '');
     for (const lr of [0.5, 2.1]) assert.equal(reasonOf(await reportOf(training(`sgd(${lr})`))), '');
   });
 });

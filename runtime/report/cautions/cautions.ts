@@ -22,6 +22,7 @@ import { oneDraw } from './one-draw.ts';
 import { otherJobs } from './other-jobs.ts';
 import { overfitting } from './overfitting.ts';
 import { risenLoss } from './risen-loss.ts';
+import { roundingFloor } from './rounding-floor.ts';
 import { roundsPerStep } from './rounds-per-step.ts';
 import { testSelection } from './test-selection.ts';
 import { testValues } from './test-values.ts';
@@ -35,6 +36,7 @@ export const CAUTIONS: Readonly<Record<string, Caution>> = {
   risenLoss,
   unchangedWeights,
   narrowLead,
+  roundingFloor,
   mixedLosses,
   lossFunctions,
   meanModel,

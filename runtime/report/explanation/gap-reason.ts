@@ -18,6 +18,8 @@ import { countNics, usedCables, wholeLevels } from './words.ts';
 
 /** Changes that remove this much less of the gap than the best one count as equal, and the most specific one is named. */
 const EQUAL = 0.01;
+/** The fraction of the gap after whose removal the gap is as large as before, in the other direction. */
+const MAX_REMOVED = 2;
 /** Settings that a point with a closed form or with fitted costs may have, but cannot try. */
 const OF_ENGINE: readonly Change['kind'][] = ['lockstep', 'freeCalls', 'reductions'];
 
@@ -45,12 +47,15 @@ const candidates = (slow: Explanation, fast: Explanation): readonly Change[] =>
     .sort((a, b) => a.time - b.time);
 
 export function gapReason(slow: Explanation, fast: Explanation): GapReason | undefined {
-  const reasons = candidates(slow, fast).flatMap((change) => {
+  const closing = candidates(slow, fast).flatMap((change) => {
     const otherTime = timeAfter(change, slow, fast);
     if (otherTime === undefined) return [];
     const removed = 1 - (change.time - otherTime) / (slow.time - fast.time);
     return removed >= neededShare(change) ? [{ change, otherTime, removed }] : [];
   });
+  // Faster cables that open a larger gap in the other direction only compensate for something else.
+  const fitting = closing.filter(({ change, removed }) => removed <= MAX_REMOVED || !isCableChange(change));
+  const reasons = fitting.length > 0 ? fitting : closing;
   // No change removes more than the whole gap.
   const most = Math.min(1, Math.max(...reasons.map(({ removed }) => removed)));
   const sizeOf = ({ change }: GapReason): number => (isCableChange(change) ? change.cables.length : 0);

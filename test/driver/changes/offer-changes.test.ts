@@ -89,6 +89,12 @@ const CASES: readonly (readonly [name: string, label: string, marked: string, no
     'lr: 0.25',
     fileOf('sgd(«rate|0.25»)', '', `let rate = @0.1\n${OTHER} sgd(rate) for 1 steps }`),
   ],
+  [
+    'a constant of a column',
+    'lr: 0.25',
+    fileOf('sgd(«rate|0.25»)', 'let flow = rate * steps', `let rate = @0.1\n${OTHER} sgd(rate) for 1 steps }`),
+    /^Other lines keep the old value of `rate`\.$/,
+  ],
   ['a constant of a claim', 'lr: 0.25', fileOf('sgd(«rate|0.25»)', 'expect loss < rate', 'let rate = @0.1')],
   [
     'a constant of two arguments',
@@ -230,6 +236,21 @@ describe('the offer for a change of', () => {
       assert.equal(changes.find((change) => change.label === '`lr: 0.25`')?.removesTask, undefined);
     });
   }
+
+  it('the number of workers is no advice if one worker has no attackers or no uneven split', async () => {
+    const removesTask = async (split: string, attack: string): Promise<boolean> => {
+      const { planned } = await services.analyze(
+        `experiment e { train softmaxRegression(iris, batch: 4, split: ${split}) with sgd(0.1) across workers(5${attack}) for 1 epochs }`,
+        uri,
+      );
+      const [experiment] = planned!.plan.experiments;
+      const { changes } = planReruns(builtinCatalog, experiment, expand(experiment)[0].spec as TrainSpec, {});
+      return (changes.find(({ label }) => label === 'one worker') ?? assert.fail()).removesTask === true;
+    };
+    assert.equal(await removesTask('dealt', ''), false);
+    assert.equal(await removesTask('sorted', ''), true);
+    assert.equal(await removesTask('shared', ', corrupted: 40%, attack: signFlip'), true);
+  });
 
   it('an imported value leads into its file', async () => {
     const [found] = await locateChanges(await questionOf(fileOf('careful', '', IMPORT), ['lr: 0.05']), services);

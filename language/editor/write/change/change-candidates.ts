@@ -69,6 +69,20 @@ export function changeCandidates(point: WrittenPoint, settings: readonly Setting
     .map(({ edits, form }) => ({ edits: inOrder(edits), form }));
 }
 
+/** The names that the edits replace with a value, although columns or charts of the experiment still read them. */
+export function keptConstants({ experiment }: WrittenPoint, { edits, form }: ChangeCandidate): readonly string[] {
+  if (form !== 'inPlace') return [];
+  const replaced = edits.flatMap(({ node, start, end }) =>
+    start < end && ast.isNameReference(node) ? [referredName(node)] : [],
+  );
+  const read = experiment.node.statements
+    .filter((statement) => ast.isLetDeclaration(statement) || ast.isChart(statement))
+    .flatMap((statement) => AstUtils.streamAst(statement).filter(ast.isNameReference).toArray())
+    .filter((node) => !edits.some((edit) => edit.node === node))
+    .map(referredName);
+  return [...new Set(replaced)].filter((name) => read.includes(name));
+}
+
 function valueEdits(point: WrittenPoint, { path, value }: ValueEdit): readonly Edits[] {
   const { written, origins, omitting, param } = settingSites(point, path);
   const text = valueSource(value, param, point.catalog, origins.at(0)?.node);

@@ -169,6 +169,47 @@ describe('the explanation of a collective', () => {
     );
   });
 
+  /** As the command line does: the faster point also tries the cables of the slower one. */
+  async function gapBetween(slowBody: string, fastBody: string) {
+    const [slow, own] = [await explained(slowBody), await explained(fastBody)];
+    const { spec } = await prepared(fastBody, '');
+    const further = explainPoint(builtinCatalog, spec, { rivalSets: missingSets(own, slow) });
+    assert.ok(further.ok);
+    const fast = withRivalSets(own, further.value.explanation);
+    return comparisonText({ ...slow, name: 'slow' }, { ...fast, name: 'fast' });
+  }
+
+  it('changes the same cables in both points, although their levels have other names', async () => {
+    // Both send 448 MB over each NVLink, and only two nodes use NICs.
+    const [two, one] = [2, 1].map((n) => `allreduce 256 MB on h100(${n}) using hierarchical`);
+    assert.match(await gapBetween(two, one), /The gap comes from the bandwidth of the NIC cables/);
+    // Both send 15 MB over cables of the same speed, but the paths through switches are longer.
+    const [tree, ring] = ['leafSpine(4, 4, 4', 'ring(16'].map(
+      (network) => `allreduce 8 MB on ${network}, bandwidth: 10 GB/s, latency: 2 us) using ring`,
+    );
+    assert.match(await gapBetween(tree, ring), /The gap comes from the latency/);
+  });
+
+  it('blames no idle NICs if the faster point leaves as many idle', async () => {
+    const [ring, chain] = ['ring', 'chain'].map((name) => `allreduce 1 GB on h100(2) using ${name}`);
+    // A ring sends 2 (n - 1) / n of the buffer through a NIC, and a chain sends it once.
+    assert.match(await gapBetween(ring, chain), /bandwidth of the NIC cables.* 1\.875 GB .* 1\.88 times as much/);
+  });
+
+  it('blames no cable that is as fast as the cables of the faster point', async () => {
+    const text = await gapBetween(
+      'allreduce 8 MB on weakLink(switched(8, bandwidth: 10 GB/s, latency: 30 us), 0, 8, 50%) using ring',
+      'allreduce 8 MB on switched(8, bandwidth: 5 GB/s, latency: 1 us) using ring',
+    );
+    assert.match(text, /The gap comes from the latency/);
+  });
+
+  it('does not blame the algorithm for the idle links of other ranks', async () => {
+    const found = await explained('allreduce 1 MB on placed(switched(8, bandwidth: 1 GB/s), [0, 1]) using ring');
+    assert.equal(found.nOtherRanks, 6);
+    assert.match(explanationText(found), /The job runs on a part of the network, and leaves 12 of 16 directed links/);
+  });
+
   it('counts idle lanes', async () => {
     const pair = 'topology pair() {\n node g[2]\n link g[0] <-> g[1] (bandwidth: 1 GB/s, lanes: 4)\n}';
     const found = await explained('sendrecv [(0, 1, 1 GB)] on pair using direct', pair);

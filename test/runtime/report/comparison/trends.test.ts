@@ -41,6 +41,25 @@ describe('the shape of a sweep', () => {
     assert.match(answer?.text ?? '', /from `k = 2` to `k = 4`, then rises/);
   });
 
+  it('of a column names all values that change with its axis', async () => {
+    const { answer } = await reportOf(
+      'train quadratic([1]) with sgd(lr) across workers(n) for 10 steps',
+      'vary (n, lr) = [(1, 0.01), (2, 0.02), (4, 0.04)]',
+      'let gained = 0.5 - loss',
+      'chart line(x: n, y: gained)',
+    );
+    assert.match(answer?.text ?? '', /0\.091 at `n = 1, lr = 0\.01` to 0\.279 at `n = 4, lr = 0\.04`/);
+  });
+
+  it('has a caution if it consists of rounding errors, but not if tiny losses are exact', async () => {
+    const isFloor = async (problem: string): Promise<boolean> => {
+      const { answer } = await reportOf(`train ${problem} with sgd(lr) for 400 steps`, 'vary lr = [0.2, 0.3, 0.4]');
+      return answer?.sentences?.some(({ code }) => code === 'training/rounding-floor') === true;
+    };
+    assert.equal(await isFloor('leastSquares(gaussianRegression(samples: 30, features: 3))'), true);
+    assert.equal(await isFloor('quadratic([1])'), false);
+  });
+
   it('of sizes is about the bus bandwidth, and keeps the times in its data', async () => {
     const { answer, comparison } = await reportOf(
       'allreduce size on ring(2, bandwidth: 1 GB/s, latency: 0.5 s) using ring',
