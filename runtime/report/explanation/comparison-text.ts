@@ -11,7 +11,7 @@ import {
 import { andList } from '../../base/text/and-list.ts';
 import { formatNumber, formatQuantity } from '../../base/units/format.ts';
 import { areEqual } from '../comparison/verdict.ts';
-import { type GapReason, gapReason, haveSameCables, matchingLevels } from './gap-reason.ts';
+import { type GapReason, gapReason, haveSameCables } from './gap-reason.ts';
 import {
   byteUnitOf,
   cablesName,
@@ -139,8 +139,7 @@ function differences(cause: Change, slow: NamedExplanation, fast: NamedExplanati
   const isSameNetwork = haveSameCables(slow, fast);
   const rival = isSameNetwork ? cause : fast.changes.find(({ kind, isCause }) => isCause && kind === cause.kind);
   const levels = isSameNetwork ? undefined : wholeLevels(cause, slow);
-  const matching = levels ? matchingLevels(levels, slow, fast) : [];
-  const inLevels = fast.cables.filter(({ level }) => matching.includes(level));
+  const inLevels = fast.cables.filter(({ level }) => levels?.includes(level));
   const others = inLevels.length > 0 ? inLevels : cablesOf(rival, fast);
   const where =
     isSameNetwork || inLevels.length > 0 ? `under ${nameOf(fast)}` : `on the cables that limit ${nameOf(fast)}`;

@@ -114,7 +114,7 @@ const ownLevels = ({ cables }: Explanation, other: Explanation): readonly Cable[
  * The levels of `fast` that correspond to these levels of `slow`. Names depend on the network: NVLinks are host cables
  * in one node, and intra-node cables in two. A level with another name matches the one with the nearest bandwidth.
  */
-export function matchingLevels(levels: readonly string[], slow: Explanation, fast: Explanation): readonly string[] {
+function matchingLevels(levels: readonly string[], slow: Explanation, fast: Explanation): readonly string[] {
   const unmatched = ownLevels(slow, fast);
   const renamed = ownLevels(fast, slow).filter((cable) => {
     const distance = ({ bandwidth }: Cable): number => Math.abs(Math.log(bandwidth / cable.bandwidth));
