@@ -5,6 +5,7 @@
  * removes most, and then the one with the fewest cables.
  */
 import {
+  type Cable,
   type CableChange,
   type Change,
   type Explanation,
@@ -13,10 +14,12 @@ import {
   type RivalSet,
 } from '../../api/explanation.ts';
 import { areEqual } from '../comparison/verdict.ts';
-import { usedCables, wholeLevels } from './words.ts';
+import { countNics, usedCables, wholeLevels } from './words.ts';
 
 /** Changes that remove this much less of the gap than the best one count as equal, and the most specific one is named. */
 const EQUAL = 0.01;
+/** The fraction of the gap after whose removal the gap is as large as before, in the other direction. */
+const MAX_REMOVED = 2;
 /** Settings that a point with a closed form or with fitted costs may have, but cannot try. */
 const OF_ENGINE: readonly Change['kind'][] = ['lockstep', 'freeCalls', 'reductions'];
 
@@ -44,12 +47,15 @@ const candidates = (slow: Explanation, fast: Explanation): readonly Change[] =>
     .sort((a, b) => a.time - b.time);
 
 export function gapReason(slow: Explanation, fast: Explanation): GapReason | undefined {
-  const reasons = candidates(slow, fast).flatMap((change) => {
+  const closing = candidates(slow, fast).flatMap((change) => {
     const otherTime = timeAfter(change, slow, fast);
     if (otherTime === undefined) return [];
     const removed = 1 - (change.time - otherTime) / (slow.time - fast.time);
     return removed >= neededShare(change) ? [{ change, otherTime, removed }] : [];
   });
+  // Faster cables that open a larger gap in the other direction only compensate for something else.
+  const fitting = closing.filter(({ change, removed }) => removed <= MAX_REMOVED || !isCableChange(change));
+  const reasons = fitting.length > 0 ? fitting : closing;
   // No change removes more than the whole gap.
   const most = Math.min(1, Math.max(...reasons.map(({ removed }) => removed)));
   const sizeOf = ({ change }: GapReason): number => (isCableChange(change) ? change.cables.length : 0);
@@ -68,7 +74,8 @@ function timeAfter(change: Change, slow: Explanation, fast: Explanation): number
         ? untried.kind === change.kind
         : untried.reason !== 'fittedNetwork' && OF_ENGINE.includes(change.kind),
     );
-    return own.at(0)?.time ?? (isUnknown ? undefined : fast.time);
+    const hasSameCost = change.kind === 'channels' && leavesAsManyNicsIdle(fast, slow);
+    return own.at(0)?.time ?? (isUnknown || hasSameCost ? undefined : fast.time);
   }
   const cables = sameCables(change, slow, fast);
   if (!cables) return undefined;
@@ -76,14 +83,47 @@ function timeAfter(change: Change, slow: Explanation, fast: Explanation): number
   return own.filter(isCableChange).find((other) => String(other.cables) === String(cables))?.time;
 }
 
+/** An algorithm without `channels` cannot try more of them, but may need them as much. */
+function leavesAsManyNicsIdle(fast: Explanation, slow: Explanation): boolean {
+  const [own, other] = [fast, slow].map(countNics);
+  return own.nSending > 0 && own.nSending / own.nNics <= other.nSending / other.nNics;
+}
+
 /** The used cables of `fast` that a change of `slow` concerns. Different networks share only their levels. */
 function sameCables(change: CableChange, slow: Explanation, fast: Explanation): readonly number[] | undefined {
   const used = usedCables(fast);
   if (change.selection === 'all') return used;
   const levels = wholeLevels(change, slow);
-  if (levels) return used.filter((cable) => levels.includes(fast.cables[cable].level));
+  if (levels) {
+    const matching = matchingLevels(levels, slow, fast);
+    return used.filter((cable) => matching.includes(fast.cables[cable].level));
+  }
   const changed = new Set(change.cables);
   return haveSameCables(slow, fast) ? used.filter((cable) => changed.has(cable)) : undefined;
+}
+
+const isAboveRanks = ({ level }: Cable): boolean => /uplink|inter-switch/.test(level);
+
+/** One cable of each level that the other network lacks. */
+const ownLevels = ({ cables }: Explanation, other: Explanation): readonly Cable[] => {
+  const shared = new Set(other.cables.map(({ level }) => level));
+  return [...new Map(cables.map((cable) => [cable.level, cable])).values()].filter(({ level }) => !shared.has(level));
+};
+
+/**
+ * The levels of `fast` that correspond to these levels of `slow`. Names depend on the network: NVLinks are host cables
+ * in one node, and intra-node cables in two. A level with another name matches the one with the nearest bandwidth.
+ */
+function matchingLevels(levels: readonly string[], slow: Explanation, fast: Explanation): readonly string[] {
+  const unmatched = ownLevels(slow, fast);
+  const renamed = ownLevels(fast, slow).filter((cable) => {
+    const distance = ({ bandwidth }: Cable): number => Math.abs(Math.log(bandwidth / cable.bandwidth));
+    const [nearest] = unmatched
+      .filter((other) => isAboveRanks(other) === isAboveRanks(cable))
+      .sort((a, b) => distance(a) - distance(b));
+    return levels.includes(nearest?.level);
+  });
+  return [...levels, ...renamed.map(({ level }) => level)];
 }
 
 /** The changes that the point `own` must still try for a comparison with `other`, within its limit of simulations. */
