@@ -1,7 +1,7 @@
 /** Where a rewrite does change something. `documented` is the start of the reason in docs/reference/language.md. */
 import type { AstNode } from 'langium';
 import * as ast from '../../language/generated/ast.ts';
-import { metricDirection } from '../../runtime/charts/drawing/metric-direction.ts';
+import { tableDirection } from '../../runtime/charts/drawing/metric-direction.ts';
 import { isInside, isPerStep, type Places, textOf } from './places.ts';
 
 export const EXCEPTIONS = {
@@ -22,11 +22,11 @@ export const EXCEPTIONS = {
       ast.isLetDeclaration(node) &&
       node.$container === experiment &&
       !directions[node.name] &&
-      metricDirection({ label: name, unit: '' }) !== undefined,
+      tableDirection({ label: name, unit: '' }) !== undefined,
   },
   movedComparisons: {
     documented: 'A function or a column can serve several purposes',
-    warnings: ['metric/range', 'metric/target'],
+    warnings: ['metric/range', 'metric/target', 'result/no-effect'],
   },
   variablesNamedAsAxes: {
     documented: 'The variable does not select a value of the axis',

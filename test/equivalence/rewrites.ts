@@ -220,6 +220,7 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
     return {
       edits: [{ ...rangeOf(scope), text }],
       renamed: scope === places.experiment ? { [variable.name]: name } : {},
+      warnings: ast.isList(scope) && places.axes.includes(name) ? EXCEPTIONS.variablesNamedAsAxes.warnings : [],
     };
   },
 };

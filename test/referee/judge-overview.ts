@@ -81,7 +81,8 @@ function judgeValue({ cell, own }: Judged, { form }: Criterion, { expect }: Evid
   const width = intervalOf(own.values);
   const [printed] = numbersIn(`${interval} ${unit}`);
   // A single significant digit can be a third too large.
-  const slack = Math.max(printed.slack, /^± [0.]*\d$/.test(interval) ? printed.value / Number(interval.at(-1)) / 2 : 0);
+  const [, digit] = /^± [0.]*(\d)(?:e-?\d+)?$/.exec(interval) ?? [];
+  const slack = Math.max(printed.slack, digit ? printed.value / Number(digit) / 2 : 0);
   expect(Math.abs(printed.value - width) <= 1.01 * slack, 'overview/interval', `${interval} instead of ${width}`);
 }
 
@@ -98,12 +99,15 @@ function judgeMark(
   const isBehindBeaten = ahead.some(
     (rival) => !areNear(rival.score, own.score) && beaten.some(({ point }) => isAt(rival, point)),
   );
+  const equalsBeaten = rivals.some(
+    (rival) => areNear(rival.score, own.score) && beaten.some(({ point }) => isAt(rival, point)),
+  );
   const isWinner = place === 0 && condition.winner;
   const isRight =
     mark === 'best'
       ? isLeader && !isBehindBeaten
       : mark === 'noisy'
-        ? isLeader && (isBehindBeaten || isSampled)
+        ? isLeader && (isBehindBeaten || equalsBeaten || isSampled)
         : !isWinner && !(isLeader && isBehindBeaten && own.score < Infinity);
   expect(isRight, 'overview/mark', `${mark ?? 'no mark'} for ${describe(own)}; rivals: ${describe(...rivals)}`);
 }

@@ -11,6 +11,7 @@ import type { Chart } from '../../api/plan.ts';
 import type { ChartModel, ChartSeries } from '../../api/report.ts';
 import type { MetricInfo } from '../../api/run.ts';
 import { asCurveValue } from '../../base/expr/curve-value.ts';
+import { namesIn } from '../../base/expr/walk.ts';
 import { extent } from '../../base/numbers/extent.ts';
 import { compareWithinRounding } from '../../base/numbers/rounding.ts';
 import { NETWORK_METRICS } from '../../training/methods/shared-metrics.ts';
@@ -34,7 +35,10 @@ export function withBandLimits(
   if (model.kind === 'heatmap' || args.y?.is !== 'figure' || results.nRepeats < 2) return model;
   const spreads = groups.flatMap(({ samples }) => samples.flatMap(({ spread }) => spread?.y ?? []));
   const seeds = extent(spreads.flatMap((spread) => [spread.min, spread.max]));
-  const range = rangeOf(results.quantities.resolve(args.y.figure.expr));
+  const range = rangeOf(
+    results.quantities.resolve(args.y.figure.expr),
+    new Set(results.grid.axes.map(({ name }) => name)),
+  );
   return { ...model, series: model.series.map((one) => withLimitedBand(one, range, seeds)) };
 }
 
@@ -46,12 +50,15 @@ export function withLimitedBand(one: ChartSeries, [min, max]: Bounds, [least, mo
   return cutsLow || cutsHigh ? { ...one, bandLimits: { ...(cutsLow && { min }), ...(cutsHigh && { max }) } } : one;
 }
 
-function rangeOf(expr: Expr): Bounds {
+function rangeOf(expr: Expr, axes: ReadonlySet<string>): Bounds {
   if (expr.op === 'literal') return [Number(expr.value), Number(expr.value)];
+  // A function of axes counts like an axis, however it is written.
+  const names = [...namesIn(expr)];
+  if (names.length > 0 && names.every((name) => axes.has(name))) return NON_NEGATIVE;
   if (expr.op === 'name') return rangeOfMetric(expr.name);
-  if (expr.op === 'at' || (expr.op === 'fold' && WITHIN_VALUES.has(expr.fn))) return rangeOf(expr.target);
-  if (expr.op === 'apply' && expr.better) return rangeOf(expr.args[0]);
-  if (expr.op === 'binary') return rangeOfOperator(expr.operator, rangeOf(expr.left), rangeOf(expr.right));
+  if (expr.op === 'at' || (expr.op === 'fold' && WITHIN_VALUES.has(expr.fn))) return rangeOf(expr.target, axes);
+  if (expr.op === 'apply' && expr.better) return rangeOf(expr.args[0], axes);
+  if (expr.op === 'binary') return rangeOfOperator(expr.operator, rangeOf(expr.left, axes), rangeOf(expr.right, axes));
   if (expr.op === 'call' && ['abs', 'sqrt', 'exp'].includes(expr.fn)) return NON_NEGATIVE;
   const onCurve = asCurveValue(expr);
   return onCurve ? rangeOfMetric(onCurve.metric) : ANY;

@@ -73,7 +73,7 @@ export const NOT_TRIED: Readonly<Record<string, string>> = {
   'division parallel.batchLaw': 'there is only one built-in law',
   ...Object.fromEntries(
     [
-      ...['topology fromFile.spread', 'topology fromFile.ranks'],
+      ...['topology fromFile.spread', 'topology fromFile.ranks', 'topology fromFile.ranksPerNode'],
       ...['topology fromNcclTests.from', 'topology fromNcclTests.run'],
       ...['law fromNcclTests.from', 'law fromNcclTests.run', 'law fromNcclTests.ranks', 'workload fromProfile.waits'],
       ...['dataset fromText.*', 'dataset fromArrays.*', 'dataset fromLibsvm.*'],
