@@ -121,10 +121,11 @@ function truthOf({ runs }: Result): { readonly error: number; readonly harm: num
   };
 }
 
-describe('the cautions of 60 random experiments', () => {
+describe('the cautions of 300 random experiments', () => {
   (IS_EXHAUSTIVE ? it : it.skip)('appear where further rows show a need, and rarely elsewhere', async () => {
     const cases = [];
-    for (let index = 0; index < 60; index++) {
+    // With fewer cases, a limit of 3 % would allow no false alarm at all, although 30 test rows can mislead any rule.
+    for (let index = 0; index < 300; index++) {
       const { training, small, large } = generatedCase(index);
       cases.push({ codes: await refereedCodes(training, small), ...truthOf(run(await planned(training, large))) });
     }
