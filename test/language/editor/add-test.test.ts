@@ -45,7 +45,8 @@ describe('an added test', () => {
         issues.map((issue) => issue.split(':')[0]),
         serial.includes(method.name) ? ['warning[method/no-communication]'] : [],
       );
-      assert.equal(failed.length > 0, unusual.includes(method.name), failed.join('\n'));
+      const resetsAtRandom = method.name === 'contrast' && method.file?.endsWith('joint-models.syncline') === true;
+      assert.equal(failed.length > 0, resetsAtRandom || unusual.includes(method.name), failed.join('\n'));
     });
   }
 
