@@ -23,9 +23,9 @@ export const bidirectionalRing = defineOrderingAlgorithm({
 \`ring\` and half of its bytes per link. This is the bandwidth bound on a ring network, and uses half of the links of a 2D torus. Two
 ranks only have one cable for both halves: \`L + S / B\` for large messages, one latency less than \`ring\`.
 
-The ranks are in the same order as for \`ring\`: a Hamiltonian cycle if the grid has one, else from node to node. On other direct cables between up to 32
+The ranks are in the same order as for \`ring\`: a Hamiltonian cycle if the grid has one, else from node to node. On other direct cables between up to 512
 ranks, it also tries the ring that \`ring(channels: 2)\` searches, which runs if it is faster, except with \`order: rank\`. That search is bounded, so it can miss a
-cycle. Without a cycle, as on meshes with odd sides, both directions share links. On a single switch, there is no advantage, because each rank has one cable for both directions.
+cycle; a note says if it finds none. Without a cycle, as on meshes with odd sides, both directions share links. On a single switch, there is no advantage, because each rank has one cable for both directions.
 
 **Validated**: the time equals the formula on rings, tori, meshes with an even side and fully connected networks. On meshes of 16 and 64
 ranks at 1 GiB, it is half of the time of \`ring\` within 1 %, like \`ring_bi\` of the authors of TTO.`,

@@ -49,7 +49,7 @@ The ring only sends in one direction. It uses a quarter of the links of a 2D tor
 - **A link between all pairs of ranks:** n - 1 rings share no link (n - 2 rings on 4 and 6 ranks), and reach the bound \`2 S / (n B)\`.
 - **Several planes:** the rings take the planes in turn.
 - **Other direct cables between up to 32 ranks,** such as the NVLinks of an imported server: the search of \`nccl\` finds a ring for each channel. These rings run if
-  they are faster, except with \`order: rank\`.
+  they are faster, except with \`order: rank\`. On up to 512 ranks, the channels try both directions of one cycle through all ranks.
 
 If a ring has a slow cable, its channel shares another ring instead, provided that this is faster.
 

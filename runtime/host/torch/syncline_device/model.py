@@ -46,6 +46,7 @@ class DeviceModel(Run):
     def move_gradient(self, index: int, parameter: Tensor) -> None:
         if parameter.grad is not None:
             self.add_result(index, parameter.grad)
+            self.used_now.add(index)
             parameter.grad = None
 
     def backward(self, loss: Tensor) -> None:

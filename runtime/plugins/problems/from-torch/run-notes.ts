@@ -30,6 +30,7 @@ export function noteOnMetrics([subject, text]: TorchCalls['checkMetrics'][1][num
   // The numbers that follow the colon differ between runs.
   const data = { ofModel: text.split(': ')[0] };
   if (subject === 'stream') return descriptionNote('torch/cut-stream', text, data);
+  if (subject === 'skipped') return warningNote('torch/skipped-parameter', text, data);
   return subject === 'batches'
     ? warningNote('torch/no-mean', text, data)
     : warningNote('data/unlike-whole', text, data);
