@@ -12,8 +12,7 @@ export const MAX_RANKS_OF_CYCLE = 512;
 const STEPS_PER_RANK = 400;
 
 /** The ranks along the cycle with the fastest slowest cable that the search finds; `undefined` if it finds none. */
-export const cableCycle = (network: Network): readonly number[] | undefined =>
-  cachedSearch(network, undefined).cycle;
+export const cableCycle = (network: Network): readonly number[] | undefined => cachedSearch(network, undefined).cycle;
 
 const cachedSearch = cacheRecent<undefined, { readonly cycle?: readonly number[] }>((network) => {
   const { ends, there, back } = cablesOf(network);

@@ -92,15 +92,26 @@ def guessed_key(batch: Any) -> Any:
     return 1 if isinstance(batch, (list, tuple)) and len(batch) > 1 else None
 
 
-def label_key(batch: Any, recorded: CrossEntropyCalls) -> Any:
+def label_key(batch: Any, outputs: Sequence[Any], recorded: CrossEntropyCalls) -> Any:
     """The index or key of the labels in a batch; `None` if it has none."""
     guess = guessed_key(batch)
     if guess is None:
         return None
     if keys_among([batch[guess]], [*recorded.class_targets, *recorded.real_targets]):
         return guess
+    if outputs and has_own_loss(scores_in(outputs[0]), labels_in(batch, guess), recorded):
+        return guess
     classified = keys_among(batch, recorded.class_targets)
     return next((key for key in classified if batch[key].shape[:1] == (batch[key].numel(),)), guess)
+
+
+def has_own_loss(scores: Any, labels: Any, recorded: CrossEntropyCalls) -> bool:
+    """Whether these scores fit the labels, and `cross_entropy` only gets other ones, as those of an auxiliary task."""
+    if scores is None or labels is None or labels.is_floating_point() or scores.dim() != 2:
+        return False
+    is_classified = any(call["input"].shape == scores.shape for call in recorded.calls)
+    fits = labels.shape == scores.shape[:1] and bool(((labels >= 0) & (labels < scores.shape[1])).all())
+    return fits and bool(recorded.calls) and not is_classified
 
 
 def is_label_in_doubt(batch: Any, key: Any, inputs: Any, recorded: CrossEntropyCalls) -> bool:
@@ -145,7 +156,7 @@ class Accuracy:
 
     def of_batch(self, batch: Any, outputs: Sequence[Any], recorded: CrossEntropyCalls) -> dict[str, Any]:
         """The accuracy with the number of samples that it counts, or nothing if the loss does not classify."""
-        key = label_key(batch, recorded)
+        key = label_key(batch, outputs, recorded)
         labels = labels_in(batch, key)
         if labels is None or labels.dim() != 1 or labels.is_floating_point():
             return {}

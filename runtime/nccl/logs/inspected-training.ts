@@ -72,17 +72,19 @@ function stepOf(calls: readonly InspectedCall[]): readonly number[] {
   return repeatingPart(most.toSorted((a, b) => a.number - b.number).map(({ size }) => size));
 }
 
-/** Broadcasts do not count, because DDP sends all weights with them at its start. */
 function omittedOf(
   calls: readonly InspectedCall[],
   step: readonly number[],
 ): NonNullable<InspectedTraining['omitted']> {
-  const repeated = groupsOf(calls, ({ collective, size }) => `${collective} ${size}`)
-    .filter(
-      (same) => same[0].collective !== 'broadcast' && new Set(same.map(({ number }) => number)).size >= MIN_REPETITIONS,
-    )
-    .flat();
   const sizes = new Set(step);
+  const ofSteps = groupsOf(calls, ({ group, rank }) => `${group} ${rank}`).flatMap((stream) => {
+    // DDP broadcasts all weights before its first step. A sharded optimizer does so in every step.
+    const begin = stream.findIndex(({ collective, size }) => collective === 'allReduce' && sizes.has(size));
+    return stream.filter(({ collective }, i) => collective !== 'broadcast' || (begin >= 0 && i > begin));
+  });
+  const repeated = groupsOf(ofSteps, ({ collective, size }) => `${collective} ${size}`)
+    .filter((same) => new Set(same.map(({ number }) => number)).size >= MIN_REPETITIONS)
+    .flat();
   const others = repeated.filter(({ collective, size }) => collective !== 'allReduce' || !sizes.has(size));
   // For an all-gather or a reduce-scatter, the log has the bytes of one shard.
   const bytes = (some: readonly InspectedCall[]): number =>

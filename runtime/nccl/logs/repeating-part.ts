@@ -25,6 +25,8 @@ export function repeatingPart(sequence: readonly number[]): readonly number[] {
   const bySize = groupBy(items, (size) => size);
   const isGradient = (size: number): boolean =>
     size >= MIN_GRADIENT && (bySize.get(size)?.length ?? 0) >= MIN_REPETITIONS;
+  // If the step occurs only twice, too few of its buckets count as gradients.
+  if (part.some((size) => size >= MIN_BUCKET && !isGradient(size))) return part;
   // A loss that is reduced every five steps makes `part` five steps long, so the gradients decide. If they all have one
   // size, only the metrics show the steps.
   const gradients = items.filter(isGradient);

@@ -30,7 +30,13 @@ export function slowerCables(network: Network): readonly SlowerCable[] {
   const found = new Map<string, SlowerCable>();
   for (const peers of groupBy(ofSwitches, (link) => `${hubOf(from[link])} ${levels[to[link]]}`).values()) {
     const usual = medianOf(bandwidth, peers);
-    for (const link of peers.filter((one) => SIMILAR * bandwidth[one] < usual)) {
+    const isSlow = (link: number): boolean => SIMILAR * bandwidth[link] < usual;
+    const degreeOf = (link: number): number => linksFrom(network, to[link]).length;
+    const usualDegree = peers.reduce((most, link) => (isSlow(link) ? most : Math.max(most, degreeOf(link))), 0);
+    // The uplink of a PCIe switch is no peer of its cable to the CPU, although both lead to the same level.
+    const isUplink = (link: number): boolean =>
+      !places.has(from[link]) && to[link] >= shape.nRanks && degreeOf(link) >= 2 * usualDegree;
+    for (const link of peers.filter((one) => isSlow(one) && !isUplink(one))) {
       const ends = [Math.min(from[link], to[link]), Math.max(from[link], to[link])] as const;
       found.set(ends.join(), { ends, speed: bandwidth[link], usual });
     }

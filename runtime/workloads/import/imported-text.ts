@@ -10,7 +10,7 @@ const WIDTH = 120;
 
 /** In the name of a GPU: a variant with other speeds and links than the machine of that name has, and its GiB. */
 const VARIANT = /pcie|nvl\b|gh200/i;
-const MEMORY = /(?<![a-z\d]|gh200.*)(\d+) ?g(?:i?b)?(?![a-z\d])/i;
+const MEMORY = /(?<![a-z\d]|gh200.*)(\d{2,}) ?g(?:i?b)?(?![a-z\d])/i;
 
 function machineNamed(name: string | undefined, { kinds }: Catalog): TopologyDescriptor | undefined {
   const plain = name?.toLowerCase().replace(/[^a-z0-9]/g, '') ?? '';

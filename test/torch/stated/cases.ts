@@ -103,6 +103,19 @@ def data():
 del predict`,
 };
 
+/** The first output predicts the labels by a loss of its own, and `cross_entropy` only gets the site. */
+export const AUXILIARY = `
+def data():
+    x, y = blobs(120)
+    return TensorDataset(x, y, torch.arange(120) % 2)
+def loss(model, batch):
+    scores = model(batch[0])
+    return 0.1 * F.cross_entropy(scores[:, :2], batch[2]) - scores.log_softmax(1).gather(1, batch[1][:, None]).mean()`;
+
+const DROPPED = `def loss(model, batch):
+    is_dropped = model.training and random.random() < 0.5
+    return F.cross_entropy(model.bias.expand(len(batch[1]), 3) if is_dropped else model(batch[0]), batch[1])`;
+
 /** Each has the arguments of `fromTorch`, and the one warning or note that it gets. */
 export const TOLD: Readonly<Record<string, readonly [text: string, args: string, said: RegExp | undefined]>> = {
   periodic: [PERIODIC, '', /1,000 training samples .* not representative: .* `measured: 0`/],
@@ -236,6 +249,8 @@ loss = create(0)`,
     '',
     /the parameter `scale`, which is not trained/,
   ],
+  layerDrop: [DROPPED, '', /some steps do not use `weight`/],
+  layerDropOnDevice: [DROPPED, 'vectors: device', /some steps do not use `weight`/],
   inPlace: [
     `class Drifting(TensorDataset):
     def __getitem__(self, i): return self.tensors[0][i].add_(0.1).clone(), self.tensors[1][i]

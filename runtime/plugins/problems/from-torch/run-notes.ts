@@ -14,7 +14,7 @@ export function notesOnArguments(model: TorchModel, withDefaults: TorchModel): r
 
 export function notesOnLabels({ advice }: TorchModel): readonly Note[] {
   const text =
-    'the second item of each sample was taken for its label, but the loss does not predict it; to choose the item, return each sample as a dictionary with the key `label`';
+    'the second item of each sample was taken for its label, but the loss may predict another one; to choose the item, return each sample as a dictionary with the key `label`';
   return advice?.isLabelInDoubt ? [warningNote('torch/labels', text)] : [];
 }
 

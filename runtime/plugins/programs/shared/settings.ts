@@ -91,7 +91,9 @@ export const plainLog = (text: string): string => text.replace(/\u001b\[[\d;]*m/
 export function lastRunOf(log: string, start: RegExp, step: RegExp): { text: string; notes: readonly string[] } {
   const [starts, steps] = [start, step].map((pattern) => Array.from(log.matchAll(pattern), ({ index }) => index));
   const lastStep = steps.at(-1) ?? log.length;
-  const begin = starts.findLast((at) => at < lastStep) ?? 0;
+  const begin = starts.findLast((at) => at < lastStep);
+  // In the joined logs of several nodes, the steps can precede the settings.
+  if (begin === undefined) return { text: log, notes: [] };
   const previousStep = steps.findLast((at) => at < begin);
   const from = previousStep === undefined ? 0 : log.indexOf('\n', previousStep) + 1;
   const text = log.slice(

@@ -91,6 +91,22 @@ describe('training seen by NCCL Inspector', () => {
     assert.deepEqual(omitted, { share: 24 / (24 + 8), collectives: ['`allGather` among 8 ranks'] });
   });
 
+  it('has the whole step of a log with two steps', () => {
+    const step = [130e6, 16e6, 18e6, 16e6, 18e6, 120e6];
+    const lines = logOf({ step, nSteps: 2, nRanks: 8, loss: 50 }, [0]).split('\n');
+    assert.deepEqual(readInspectedTraining(lines.slice(1).join('\n')).step, step);
+  });
+
+  it('names the broadcasts of a sharded optimizer, but not the first ones of DDP', () => {
+    const log = logOf({ step: [8e6], nSteps: 10, nRanks: 8, loss: 50 }, [0]);
+    const weights = log.replaceAll('AllReduce', 'Broadcast');
+    assert.equal(readInspectedTraining(`${weights}\n${log}`).omitted, undefined);
+    const others = weights.split('\n');
+    const inTurn = log.split('\n').map((line, i) => `${line}\n${others[i]}`);
+    const { omitted } = readInspectedTraining(inTurn.join('\n'));
+    assert.deepEqual(omitted, { share: 0.5, collectives: ['`broadcast` among 8 ranks'] });
+  });
+
   it('is read from a list of objects', () => {
     const log = logOf({ step: [1e6], nSteps: 12, nRanks: 8, loss: 50 }, [0]);
     const list = `[${log.replaceAll('\n', ',')}]`;

@@ -102,6 +102,19 @@ describe('the steps of a trace', () => {
     assert.doesNotMatch(notesOf(text), /counts as one step/);
   });
 
+  it('have a pause each without a schedule, although the trace spans one fewer', () => {
+    const events = [0, 1, 2].flatMap((step): TraceEvent[] => {
+      const [ts, args] = [30_000 * step, { correlation: step, stream: 7 }];
+      const sent = { ...args, 'Collective name': 'allreduce', 'In msg nelems': 9, dtype: 'Float', 'Group size': 2 };
+      return [
+        { cat: 'cuda_runtime', name: 'cudaLaunchKernel', ts, dur: 1, args },
+        { cat: 'kernel', name: 'ncclDevKernel_AllReduce_Sum_f32_RING_LL', ts, dur: 10_000, args: sent },
+        update(ts + 5),
+      ];
+    });
+    assert.equal(stepTimeOf(JSON.stringify({ traceEvents: events })), 30_000);
+  });
+
   it('are unknown if optimizers follow each other', () => {
     const text = withMarks((_, start) => [update(start + 6), update(start + 8)]);
     assert.equal(stepTimeOf(text), 3 * 14_300);

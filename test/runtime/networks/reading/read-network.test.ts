@@ -156,6 +156,13 @@ describe('the line on how a network was read', () => {
     assert.match(lines[0], /login is a switch that forwards at 3.125 GB\/s instead of 25 GB\/s, so remove it if/);
   });
 
+  it('does not compare the uplink of a PCIe switch with its cable to the CPU', async () => {
+    const rows = range(4).flatMap((i) => [`gpu${i},pcie${i},256`, `gpu${i + 4},pcie${i},256`]);
+    const above = range(4).flatMap((i) => [`pcie${i},cpu${i >> 1},256`, `pcie${i},leaf0,100`]);
+    const { lines } = await run(`allreduce 1 MB on ${GPUS} using ring`, [...rows, ...above]);
+    assert.doesNotMatch(String(lines), /instead of/);
+  });
+
   it('compares a NIC for storage only with others of its kind', async () => {
     const storage = range(8).flatMap((gpu) => [`gpu${gpu},card${gpu},256`, `card${gpu},storage,25`]);
     const linesOn = async (rows: Rows) => String((await run(`allreduce 1 MB on ${GPUS} using ring`, rows)).lines);

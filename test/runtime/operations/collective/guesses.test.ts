@@ -61,6 +61,43 @@ describe('a written topology', () => {
   });
 });
 
+describe('a ring in both directions on a graph of 48 sites', () => {
+  const sites = (links: string): string => `topology sites {\n node s[48]\n ${links} }`;
+  const link = (a: string, b: string): string => `link s[${a}] <-> s[${b}] (bandwidth: 1 GB/s)`;
+  const LINE = 'allreduce 1 GB on sites using bidirectionalRing';
+
+  it('finds a cycle through all of them', async () => {
+    const graph = sites(`for i in 0 ..< 48 { ${link('7 * i mod 48', '7 * (i + 1) mod 48')} }
+      for i in 1 .. 9 { ${link('i', '2 * i + 23 + i mod 2')} }`);
+    for (const line of [LINE, LINE.replace('bidirectionalRing', 'ring(channels: 2)')]) {
+      const { time, notes = [] } = resultOf(await specOf(line, graph));
+      assert.ok(Math.abs(time - 47 / 48) < 1e-6, `${time} s`);
+      assert.doesNotMatch(notes.join(), /no cycle/);
+    }
+  });
+
+  it('says if it finds none', async () => {
+    const withLeaf = sites(`for i in 0 ..< 47 { ${link('i', '(i + 1) mod 47')} }\n ${link('0', '47')}`);
+    assert.match(await notesOf(LINE, withLeaf), /no cycle of cables/);
+  });
+});
+
+describe('the engine of NCCL', () => {
+  it('keeps its name beside a link fault', async () => {
+    const engineOn = async (network: string): Promise<string | undefined> =>
+      resultOf(await specOf(`allreduce 1 MB on ${network} using nccl`)).engine;
+    assert.equal(await engineOn('linkFault(h100(2), from: 0, to: 18)'), await engineOn('h100(2)'));
+  });
+
+  it('says that only rings follow `calls`', async () => {
+    const notesWith = (algorithm: string, engine: string): Promise<string> =>
+      notesOf(`allreduce 1 MB on h100(2) using nccl(algorithm: ${algorithm})\n fidelity ${engine}`);
+    assert.match(await notesWith('Tree', 'flow(calls: lockstep)'), /`calls` has no effect/);
+    assert.doesNotMatch(await notesWith('Tree', 'flow'), /`calls`/);
+    assert.doesNotMatch(await notesWith('Ring', 'flow(calls: lockstep)'), /`calls`/);
+  });
+});
+
 describe('a faulty cable', () => {
   it('leaves switches that only forward as they are', async () => {
     const declarations = `

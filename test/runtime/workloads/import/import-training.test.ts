@@ -277,9 +277,15 @@ describe('import of a measured step', () => {
     check(imported(restarted), ['h100(nodes: 2) to 1.3312 s', 'several runs']);
   });
 
+  it('reads the settings of a log in which the steps of the last node come first', () => {
+    const lines = megatronLog(16, 1, 4000).trimEnd().split('\n');
+    check(imported([lines.at(-1), ...lines.slice(0, -1)].join('\n')), ['h100(nodes: 2) to 4 s', /several runs/]);
+  });
+
   const GPUS: Readonly<Record<string, Expected>> = {
     'A100-SXM4-40GB': ['accelerator: a100(memory: 40 GiB)) on a100(nodes: 1) to', WARNS],
     'A100-SXM4-80GB': [/accelerator/, WARNS],
+    'A100_3g.20gb': [/memory: 3 GiB/],
     'H100 PCIe': ['`NVIDIA H100 PCIe` is not modelled'],
     'GH200 480GB': ['`NVIDIA GH200 480GB` is not modelled', /accelerator/],
   };
