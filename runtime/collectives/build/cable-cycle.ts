@@ -3,7 +3,7 @@
  * miss a cycle, but it has the same result on every machine.
  */
 import type { Network } from '../../api/network.ts';
-import { cacheRecent } from '../../base/index.ts';
+import { cacheRecent } from '../../base/numbers/recent-results.ts';
 import { createStream } from '../../base/random/random-stream.ts';
 import { cablesOf } from './cables-of.ts';
 
