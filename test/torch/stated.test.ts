@@ -32,7 +32,7 @@ const LINES = [
       'localSgd(0.3, period: 9) across workers(3) for 9 steps',
     ),
   ),
-  experiment('auxiliary', 'auxiliary', ''),
+  experiment('focal', 'focal', ''),
   experiment('clients', 'clients', 'batch: 4, split: byClient', 'sgd(0.1) across workers(3) for 1 steps'),
   experiment(
     'generators',
@@ -66,7 +66,7 @@ experiment written { train quadratic([1]) with decoupled(0.01) for 1 steps }`;
 describe('what a PyTorch file states', () => {
   const told = Object.entries(TOLD).map(([name, [text]]) => [name, text]);
   const unseeded = { unseeded: UNSEEDED, unseededCopy: UNSEEDED };
-  const others = { generators: GENERATORS, clients: CLIENTS, validated: VALIDATED, auxiliary: AUXILIARY, ...unseeded };
+  const others = { generators: GENERATORS, clients: CLIENTS, validated: VALIDATED, focal: AUXILIARY, ...unseeded };
   const small = [...Object.entries({ ...AGREEING, ...others }), ...told];
   const { folder, run, start, write } = trustedFolder({
     ...Object.fromEntries(small.map(([name, text]) => [`${name}.py`, `${HEAD}\n${text}\n`])),
@@ -133,7 +133,7 @@ describe('what a PyTorch file states', () => {
   });
 
   it('does not report the accuracy of an auxiliary task', () =>
-    assert.equal(runsOf('auxiliary')[0].metrics.accuracy ?? null, null));
+    assert.equal(runsOf('focal')[0].metrics.accuracy ?? null, null));
 
   it('keeps the `collate_fn` of each client', () =>
     assert.ok(Math.abs(Number(runsOf('clients')[0].metrics.level) - 1) < 1e-6));
