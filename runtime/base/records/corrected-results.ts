@@ -119,7 +119,7 @@ export const CORRECTIONS: readonly Correction[] = [
     affects: (_, kinds) =>
       hasBuiltIn(kinds, 'bidirectionalRing') && (hasBuiltIn(kinds, 'randomRegular') || kinds.some(isTableOfCables)),
     advice:
-      '`bidirectionalRing` could miss a cycle through an irregular graph, and take up to twice as long; run it again.',
+      '`bidirectionalRing` could miss a cycle through an irregular graph, and take several times as long; run it again.',
   },
   {
     releases: ['0.1.0', '0.13.0'],
