@@ -14,7 +14,7 @@ export function notesOnArguments(model: TorchModel, withDefaults: TorchModel): r
 
 export function notesOnLabels({ advice }: TorchModel): readonly Note[] {
   const text =
-    'the second item of each sample was taken for its label, but the loss does not predict it; to choose the item, return each sample as a dictionary with the key `label`';
+    'the second item of each sample was taken for its label, but the loss may predict another one; to choose the item, return each sample as a dictionary with the key `label`';
   return advice?.isLabelInDoubt ? [warningNote('torch/labels', text)] : [];
 }
 
@@ -30,6 +30,7 @@ export function noteOnMetrics([subject, text]: TorchCalls['checkMetrics'][1][num
   // The numbers that follow the colon differ between runs.
   const data = { ofModel: text.split(': ')[0] };
   if (subject === 'stream') return descriptionNote('torch/cut-stream', text, data);
+  if (subject === 'skipped') return warningNote('torch/skipped-parameter', text, data);
   return subject === 'batches'
     ? warningNote('torch/no-mean', text, data)
     : warningNote('data/unlike-whole', text, data);
