@@ -6,7 +6,7 @@ import { median } from 'simple-statistics';
 import { FileError } from '../../base/files/file-error.ts';
 import { PROGRAMS } from '../../collectives/schedule/collectives.ts';
 import { type InspectedCall, readInspectorLog } from './read-inspector-log.ts';
-import { MIN_REPETITIONS, repeatingPart } from './repeating-part.ts';
+import { MIN_REPETITIONS, possibleLayers, repeatingPart } from './repeating-part.ts';
 
 export interface InspectedTraining {
   readonly points: readonly InspectedSize[];
@@ -14,6 +14,8 @@ export interface InspectedTraining {
   readonly step: readonly number[];
   /** The share of the repeated bytes that is not in `step`, and its collectives. Absent if it is negligible. */
   readonly omitted?: { readonly share: number; readonly collectives: readonly string[] };
+  /** Present if `step` could also be one of this many equal layers. */
+  readonly nLayers?: number;
 }
 
 export interface InspectedSize {
@@ -36,9 +38,16 @@ export function readInspectedTraining(text: string): InspectedTraining {
     const found = [...new Set(calls.map(({ collective }) => `\`${collective}\``))].join(' and ');
     throw new FileError(1, `expected all-reduces, found only ${found}`, 'use the log of a data-parallel training run');
   }
-  const step = stepOf(reducing);
+  const sizes = sizesOf(reducing);
+  const step = repeatingPart(sizes);
+  const nLayers = possibleLayers(sizes, step);
   const omitted = omittedOf(calls, step);
-  return { points: pointsOf(reducing), step, ...(omitted.share > NEGLIGIBLE && { omitted }) };
+  return {
+    points: pointsOf(reducing),
+    step,
+    ...(omitted.share > NEGLIGIBLE && { omitted }),
+    ...(nLayers && { nLayers }),
+  };
 }
 
 /** Reduces a log to these values for plans, without any data about the machines. */
@@ -65,11 +74,11 @@ function pointsOf(calls: readonly InspectedCall[]): readonly InspectedSize[] {
 }
 
 /** The sequence of one rank, in the group that reduces most. */
-function stepOf(calls: readonly InspectedCall[]): readonly number[] {
+function sizesOf(calls: readonly InspectedCall[]): readonly number[] {
   const streams = groupsOf(calls, ({ group, rank }) => `${group} ${rank}`);
   const bytes = (stream: readonly InspectedCall[]): number => stream.reduce((sum, { size }) => sum + size, 0);
   const [most] = streams.toSorted((a, b) => bytes(b) - bytes(a));
-  return repeatingPart(most.toSorted((a, b) => a.number - b.number).map(({ size }) => size));
+  return most.toSorted((a, b) => a.number - b.number).map(({ size }) => size);
 }
 
 function omittedOf(

@@ -35,6 +35,20 @@ export function repeatingPart(sequence: readonly number[]): readonly number[] {
   return isStep ? part : partOf(sequence.filter(isGradient), period);
 }
 
+/** A layer has at most this many buckets. */
+const MAX_LAYER_BUCKETS = 4;
+
+/**
+ * The number of times that `step` repeats between two metrics, if it is so short that it could also be one of that many
+ * equal layers. The sizes cannot tell these apart.
+ */
+export function possibleLayers(sequence: readonly number[], step: readonly number[]): number | undefined {
+  const distance = distanceIn(sequence.slice(-LOOKED_AT), 1, 2, MAX_MISMATCHES);
+  if (distance === undefined || step.length > MAX_LAYER_BUCKETS) return undefined;
+  const count = partOf(sequence, distance).filter((size) => step.includes(size)).length / step.length;
+  return Number.isInteger(count) && count > 1 ? count : undefined;
+}
+
 /**
  * The equal layers of a model repeat within a step. In `head a b a b ... a b embedding`, the period `a b` matches most
  * items, but only the whole step also matches the rest.

@@ -45,8 +45,12 @@ collectives that repeat, as with sharded parameters. A log without all-reduces i
   check: ({ file }): readonly Finding[] => {
     const found = (message: string, hint: string): Finding => ({ code: 'workload/file', message, hint, param: 'file' });
     try {
-      const { step, omitted } = readInspectedTraining(file);
-      if (step.length > 0) return omitted ? [omittedFinding(omitted.share, omitted.collectives)] : [];
+      const { step, omitted, nLayers } = readInspectedTraining(file);
+      if (step.length > 0)
+        return [
+          ...(omitted ? [omittedFinding(omitted.share, omitted.collectives)] : []),
+          ...(nLayers ? [layersFinding(nLayers)] : []),
+        ];
       return [
         found(
           'expected all-reduces that repeat in every step, found no repeating pattern',
@@ -78,6 +82,14 @@ const omittedFinding = (share: number, collectives: readonly string[]): Finding 
   severity: 'warning',
   message: `the workload has only the all-reduces of one process group, and omits ${Math.round(100 * share)} % of the logged bytes: ${collectives.join(', ')}`,
   hint: 'for a training with sharded parameters or tensor parallelism, use `fromProfile` or `pretrain`',
+  param: 'file',
+});
+
+const layersFinding = (count: number): Finding => ({
+  code: 'workload/omitted',
+  severity: 'warning',
+  message: `the same all-reduces occur ${count} times between two small ones, and are read as ${count} steps; if they are equal layers of one step, the workload has only one of them`,
+  hint: 'for such layers, use `fromProfile`, whose traces mark their steps',
   param: 'file',
 });
 

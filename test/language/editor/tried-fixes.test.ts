@@ -103,7 +103,10 @@ describe('quick fixes for random mistakes in examples', () => {
       const before = offered.length > 0 ? await errorsIn(wrong) : [];
       for (const { title, diagnostic, after } of offered) {
         nFixes++;
-        const now = await errorsIn(after);
+        // An unknown name hides that its call lacks an argument, which a likely replacement may bring to light.
+        const wasHidden = (error: string): boolean =>
+          diagnostic.code === 'name/unknown' && error.startsWith('argument/missing') && !before.includes(error);
+        const now = (await errorsIn(after)).filter((error) => !wasHidden(error));
         const nLeft = before.length - (diagnostic.severity === 1 ? 1 : 0);
         assert.ok(now.length <= nLeft, `${title} for "${diagnostic.message}" leaves\n${now.join('\n')}\nin\n${after}`);
       }

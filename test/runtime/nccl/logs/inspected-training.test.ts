@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { FileError } from '../../../../runtime/base/files/file-error.ts';
 import { keepOfInspectorLog, readInspectedTraining } from '../../../../runtime/nccl/logs/inspected-training.ts';
+import { fromNcclInspector } from '../../../../runtime/plugins/workloads/from-nccl-inspector.ts';
 
 interface Training {
   /** Bytes of the messages of a step. */
@@ -82,6 +83,16 @@ describe('training seen by NCCL Inspector', () => {
     assert.deepEqual(readInspectedTraining(log).step, step);
     const evaluated = logOf({ step, nSteps: 100, nRanks: 8, loss: 20 }, [0]).replaceAll('bytes":4,', 'bytes":400000,');
     assert.deepEqual(readInspectedTraining(evaluated).step, step);
+  });
+
+  it('says if its steps could also be equal layers', () => {
+    const warningsOf = (step: readonly number[], loss: number): string => {
+      const file = keepOfInspectorLog(logOf({ step, nSteps: 60, nRanks: 8, loss }, [0]));
+      return String(fromNcclInspector.check?.({ file, forward: 0, backward: 0 }).map(({ message }) => message));
+    };
+    assert.match(warningsOf([3e6, 1e6], 3), /are read as 3 steps; if they are equal layers/);
+    assert.equal(warningsOf([3e6, 1e6], 1), '');
+    assert.equal(warningsOf([1e6, 26e6, 27e6, 28e6, 9e6], 3), '');
   });
 
   it('names the repeated collectives that its step omits', () => {
