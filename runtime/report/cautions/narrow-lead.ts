@@ -1,11 +1,14 @@
 /** Warns that a tuned winner leads by so little that a slightly better setting of its rival could reverse the order. */
 
+import type { Expr } from '../../api/expr.ts';
 import { isOperation } from '../../api/operations.ts';
+import { OWN_METRICS } from '../../api/own-metrics.ts';
 import type { AxisGroup, Experiment } from '../../api/plan.ts';
 import { OFFERED_REPEAT } from '../../api/write-request.ts';
 import { printOnAxis, rowsOf } from '../../base/expr/axis-values.ts';
 import { countChoices, trialsPerSearch } from '../../base/expr/searched-axes.ts';
 import { warningNote } from '../../base/notes/note.ts';
+import type { Reported } from '../answers/selection.ts';
 import { quoted } from '../answers/words.ts';
 import type { Standings } from '../comparison/compare.ts';
 import { type Entry, winnerOf } from '../comparison/ranking.ts';
@@ -18,6 +21,10 @@ import { defineCaution } from './caution.ts';
 /** The interval over the seeds measures the chosen settings. It omits the error of the choice, which is about this share. */
 const TUNING_MARGIN = 0.1;
 
+const ACCURACIES = ['accuracy', 'validationAccuracy', 'testAccuracy'];
+/** These aggregates of an accuracy are accuracies too. */
+const FOLDS_OF_VALUES = ['mean', 'median', 'min', 'max'];
+
 interface TunedLead {
   readonly winner: Entry;
   readonly rival: Entry;
@@ -27,7 +34,8 @@ interface TunedLead {
 }
 
 export const narrowLead = defineCaution({
-  find({ study, isPartial }, { tuned }) {
+  find(reported, { tuned }) {
+    const { study, isPartial } = reported;
     const { planned } = study;
     if (!tuned || isPartial || !isOperation('train', planned.run)) return undefined;
     const { comparison, ranked, atEnds } = tuned;
@@ -42,18 +50,19 @@ export const narrowLead = defineCaution({
     // Without randomness, a search of a range leaves no gap, once it has closed in on the rival's best value.
     const isExact = (lead: TunedLead): boolean =>
       isContinuous && !isRandom(lead) && (isAtEnds || hasSettled(ranked[lead.rival.point]));
-    const narrow = closestLeads(standings).filter(
+    const isOfErrors = isAccuracy(standings, reported);
+    const narrow = closestLeads(standings, isOfErrors).filter(
       (lead) => lead.share - lead.interval <= TUNING_MARGIN && !isExact(lead),
     );
-    return narrow.length > 0 ? { standings, narrow, settings, isMain: standings === comparison.main } : undefined;
+    return narrow.length > 0 ? { standings, narrow, settings, isOfErrors, isMain: standings === comparison.main } : undefined;
   },
-  word({ standings, narrow, settings, isMain }, { study: { planned } }) {
+  word({ standings, narrow, settings, isOfErrors, isMain }, { study: { planned } }) {
     const [{ winner, rival, share, interval }] = narrow;
     const { field, criterion } = standings;
     const [name, rivalName] = [winner, rival].map(({ point }) => field.nameOf(point));
     const percent = (value: number): string => `${Number((100 * value).toPrecision(2))} %`;
     const amount = interval > 0 ? `${percent(share)} ± ${percent(interval)}` : `only ${percent(share)}`;
-    const lead = isAccuracy(standings)
+    const lead = isOfErrors
       ? `makes ${amount} fewer errors than ${quoted(rivalName)}`
       : `leads ${quoted(rivalName)} by ${amount}`;
     const quantity = isMain ? '' : ` in the ${criterion.quantity.label}`;
@@ -75,8 +84,15 @@ function tunedNumbers({ planned, lines }: Study): readonly string[] {
     .flatMap((line) => line.axes.flatMap(({ name }, i) => (tuned.includes(name) && isNumber(line, i) ? name : [])));
 }
 
-const isAccuracy = ({ criterion: { quantity, better } }: Standings): boolean =>
-  better === 'higher' && /accuracy$/i.test(quantity.label);
+/** Whether the criterion is a share of correct predictions, under any name that the file gives to it. */
+function isAccuracy({ criterion: { quantity, better } }: Standings, { study, question }: Reported): boolean {
+  const { label } = quantity;
+  const expr: Expr = question?.figure.label === label ? question.figure.expr : { op: 'name', name: label };
+  const { resolve, metricOf } = study.results.quantities;
+  const resolved = resolve(expr);
+  const metric = metricOf(resolved.op === 'fold' && FOLDS_OF_VALUES.includes(resolved.fn) ? resolved.target : expr);
+  return better === 'higher' && ACCURACIES.includes(OWN_METRICS.find(({ name }) => name === metric)?.of ?? metric ?? '');
+}
 
 const hasSettled = ([best, second]: readonly RankedTrial[]): boolean =>
   !second || areEqual(best.outcome.values[0], second.outcome.values[0]);
@@ -85,13 +101,13 @@ const isRandom = ({ winner, rival }: TunedLead): boolean =>
   [winner, rival].some(({ score }) => varies(score) || score.caveat !== undefined);
 
 /** The least certain lead of the winner under each condition, with the least certain of all first. */
-function closestLeads(standings: Standings): readonly TunedLead[] {
+function closestLeads(standings: Standings, isOfErrors: boolean): readonly TunedLead[] {
   const byLowerEnd = (a: TunedLead, b: TunedLead): number => a.share - a.interval - (b.share - b.interval);
   function leadOver(winner: Entry, rival: Entry): TunedLead[] {
     const { difference, interval = 0, isByLogarithms } = standings.compare(winner, rival);
     // The test of logarithms only decides between means that differ tenfold.
     if (difference === undefined || isByLogarithms) return [];
-    const size = Math.abs(isAccuracy(standings) ? 1 - rival.score.value : rival.score.value);
+    const size = Math.abs(isOfErrors ? 1 - rival.score.value : rival.score.value);
     return size > 0 ? [{ winner, rival, share: Math.abs(difference) / size, interval: interval / size }] : [];
   }
   return standings.rankings

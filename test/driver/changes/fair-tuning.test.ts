@@ -146,6 +146,18 @@ describe('a narrow lead after tuning', () => {
     assert.match(String(noteOf(report, NARROW)?.text), /by only 4\.\d %.* Raise the budget/);
   });
 
+  it('is a share of the errors for an accuracy under any name, and for nothing else of such a name', async () => {
+    const noteFor = async (name: string, value: string): Promise<Note | undefined> => {
+      const lines = ['search lr = [0.1, 1]', `let ${name} = ${value}`, `maximize ${name}`];
+      const train = 'softmaxRegression(iris, batch: 0) with m for 20 steps';
+      return noteOf(await lastReport(study(train, 'sgd(lr), momentum(lr)', ...lines)), NARROW);
+    };
+    // The methods misclassify 3 and 7 of 120 samples.
+    assert.equal(await noteFor('score', 'accuracy'), undefined);
+    const shifted = await noteFor('shiftedAccuracy', 'accuracy + 1');
+    assert.ok(Math.abs(Number(shifted?.data?.lead) - 4 / (120 + 113)) < 1e-12, shifted?.text);
+  });
+
   it('counts the interval against the lead, and asks for seeds only while they are few', async () => {
     const lines = ['search lr = [0.01, 0.1]', 'minimize loss'];
     const onOne = noteOf(await scaled(1.5, 0.5, ...lines), NARROW);
