@@ -2,7 +2,7 @@
 import { offerTuning } from '../driver/changes/offer-tuning.ts';
 import { chooseExperiments, listExperiments } from '../driver/choose-experiments.ts';
 import { type Environment, UsageError } from '../driver/environment.ts';
-import { addressOf, type LoadedFile, loadText, readSource } from '../driver/load-file.ts';
+import { addressOf, issuesInOldText, type LoadedFile, type LoadedIssue, loadText, readSource } from '../driver/load-file.ts';
 import { modelsOf } from '../driver/with-torch.ts';
 import type { Analyze } from '../language/analyze.ts';
 import type { Setting } from '../language/override.ts';
@@ -29,8 +29,9 @@ export async function loadTuned(
   const chosen = chooseExperiments(original.planned.plan.experiments, name, file);
   if (chosen.length !== 1) throw new UsageError(`--tune needs one experiment: name one of ${listExperiments(chosen)}`);
   const ofMethods = await settingsOfMethods(original, chosen[0].name, settings, environment);
-  const { text } =
+  const untuned =
     ofMethods.length > 0 ? await loadText(file, source, environment, ofMethods, chosen[0].name) : original;
+  const { text } = untuned;
   const analyze: Analyze = (given, uri, inspect) => environment.analyze(given, uri, inspect, modelsOf(environment));
   const question = { text, uri: addressOf(file, environment), experiment: chosen[0].name };
   const { experiment, edits, note } = await offerTuning(question, { analyze, catalog: environment.catalog });
@@ -38,12 +39,23 @@ export async function loadTuned(
   const added = edits.map((edit) => edit.text).join('');
   const head = `// ${file} is unchanged. To keep this experiment, paste it there.`;
   environment.stderr.write(added ? `${head}\n${added.trim().replaceAll('\r', '')}\n\n` : `${note}\n`);
-  // At the end, so that messages have the lines of the file. Its own warnings repeat the original's warnings.
+  // At the end, so that messages have the lines of the file.
   const others = settings.filter((one) => !ofMethods.includes(one));
   const loaded = await loadText(file, text + added, environment, others, experiment);
-  const nLines = text.split('\n').length;
-  const issues = loaded.issues.filter((one) => one.severity === 'error' || one.setting || one.place.startLine < nLines);
-  return { loaded: { ...loaded, issues }, name: experiment };
+  return { loaded: { ...loaded, issues: issuesOfTuned(loaded, untuned) }, name: experiment };
+}
+
+/** The text of `tuned` continues the text of `untuned`, which already contains the settings of the methods. */
+function issuesOfTuned(tuned: LoadedFile, untuned: LoadedFile): readonly LoadedIssue[] {
+  const { origin } = untuned;
+  const nLines = untuned.text.split('\n').length;
+  const isInFile = ({ place, setting }: LoadedIssue): boolean => !setting && place.startLine < nLines;
+  // The warnings of the added experiment repeat the original's warnings.
+  const others = tuned.issues.filter((one) => !isInFile(one) && (one.severity === 'error' || one.setting));
+  const inFile = tuned.issues.filter(isInFile);
+  if (!origin) return [...inFile, ...others];
+  const onScope = untuned.issues.filter(({ code }) => code === 'set/scope');
+  return [...onScope, ...issuesInOldText(inFile, origin), ...others];
 }
 
 /** The settings that change the compared methods. They apply before the tuning, which replaces the rates. */

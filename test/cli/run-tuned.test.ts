@@ -45,6 +45,17 @@ experiment e {
         assert.doesNotMatch(set.stderr, /no effect/);
       }));
 
+  it('warns of a --set of the methods as a run without tuning does', () => {
+    return inFolder({ 'a.syncline': ofRate }, async ({ call }) => {
+      const args = ['run', 'a.syncline', '--set', 'm=[sgd(5), adam(0.1)]'];
+      const warningsOf = async (...more: readonly string[]): Promise<readonly string[] | null> =>
+        (await call([...args, ...more])).stderr.match(/^.*warning\[.*$/gm);
+      const warnings = await warningsOf('--tune');
+      assert.match(String(warnings), /^--set m=.*optimizer\/unstable/);
+      assert.deepEqual(warnings, await warningsOf());
+    });
+  });
+
   it('lets --set replace the rates to try', () =>
     inFolder({ 'a.syncline': ofRate }, async ({ call }) => {
       const { stdout } = await call(['run', 'a.syncline', '--tune', '--set', 'lr=[0.02, 0.04]']);
