@@ -33,6 +33,18 @@ describe('a time to a loss after `for`', () => {
     assert.equal(sentenceOf(report, 'training/mean-model'), undefined);
   });
 
+  it('is not decided by equal samples if only one method must wait for its average', async () => {
+    const lines = [
+      `train quadratic(dimension: 4, condition: 5, noise: 0.1) with m across workers(4, computeTime: 100 ms, gradient: 10 MB)
+        on switched(4, bandwidth: 10 Gbps) using ring for 80 steps`,
+      'vary m = [sgd(1), localSgd(1, period: 4)]',
+    ];
+    // Both have the same mean model and the same stored steps, but `sgd` can arrive between two of them.
+    const { comparison } = await reportOf(...lines);
+    const race = comparison?.criteria.find(({ form }) => form === 'arrival');
+    assert.notEqual(race?.conditions[0].winner, 'localSgd');
+  });
+
   it('pays for a last average that the metrics of the run do not have', async () => {
     const report = await reportOf(...periods(0.1, 'for 150 steps', '10, 100'));
     assert.equal(report.rows[1].wallClock?.toString().slice(0, 4), '15.8');
