@@ -4,7 +4,7 @@
  */
 import type { Expr } from '../../api/expr.ts';
 import { isOperation } from '../../api/operations.ts';
-import type { Experiment } from '../../api/plan.ts';
+import { type Experiment, goalsOf } from '../../api/plan.ts';
 import type { ExperimentReport } from '../../api/report.ts';
 
 export type PlannedKind = Extract<Expr, { op: 'kind' }>;
@@ -36,13 +36,22 @@ const isLiteral = (argument: Expr | undefined, value: unknown): boolean =>
 const mayBe = (argument: Expr | undefined, value: unknown): boolean =>
   argument !== undefined && (argument.op !== 'literal' || argument.value === value);
 
+/** The listed values of an argument that is an axis, or else the argument itself. */
+function choicesOf(argument: Expr | undefined, { axes }: Experiment): readonly (Expr | undefined)[] {
+  if (argument?.op !== 'name') return [argument];
+  for (const { axes: names, values } of axes) {
+    const index = names.findIndex(({ name }) => name === argument.name);
+    if (index >= 0 && values.form === 'list') return values.rows.map((row) => row[index]);
+  }
+  return [argument];
+}
+
 const isFullBatch = ({ body, args }: PlannedKind): boolean => !body && isLiteral(args.batch, 0);
 
 /** Workers whose compute time comes from the problem's own layers on an accelerator, for one sample. */
-const timesOneSample = ({ kind, args: { accelerator, computeTime, gradient } }: PlannedKind): boolean =>
+const timesOneSample = ({ kind, args: { accelerator, computeTime, gradient } }: PlannedKind, experiment: Experiment): boolean =>
   kind === 'workers' &&
-  accelerator?.op === 'kind' &&
-  isLiteral(accelerator.args.samples, 1) &&
+  choicesOf(accelerator, experiment).some((one) => one?.op === 'kind' && isLiteral(one.args.samples, 1)) &&
   mayBe(computeTime, 0) &&
   isLiteral(gradient, 0);
 
@@ -52,18 +61,48 @@ const hasBuiltIn = (kinds: readonly PlannedKind[], ...names: readonly string[]):
 /** Between two averages, their workers have different models. */
 const LOCAL_METHODS = ['localSgd', 'diloco', 'scaffold', 'sparseLoCo', 'gossipSgd', 'adPsgd'];
 
+/** Whether an answer can give a time to a loss. A goal ranks final values, unless a chart asks for more. */
+function mayRace(experiment: Experiment): boolean {
+  const { run, axes, charts } = experiment;
+  const isTimedToEnd = isOperation('train', run) && Boolean(run.topology) && run.stop.form !== 'until';
+  return isTimedToEnd && axes.length > 0 && (goalsOf(experiment).length === 0 || charts.length > 0);
+}
+
 /** The rows of these data sets take the classes in turn. */
 const CYCLIC_CLASSES: Readonly<Record<string, number>> = { digits: 10, iris: 3 };
 
-/** Whether workers that take the rows in turn can miss a class, because their number shares a factor with the classes. */
-function mayMissClasses(data: PlannedKind, { args: { count } }: PlannedKind): boolean {
-  const { classes } = data.args;
-  const nClasses = data.kind === 'blobs' && classes.op === 'literal' ? classes.value : CYCLIC_CLASSES[data.kind];
-  if (typeof nClasses !== 'number') return data.kind === 'blobs';
-  if (count?.op !== 'literal') return true;
-  const factors = Array.from({ length: nClasses - 1 }, (_, i) => i + 2);
-  return factors.some((factor) => nClasses % factor === 0 && Number(count.value) % factor === 0);
+/** The number of classes that the rows take in turn: 0 if they have no such order, and NaN if the plan does not tell. */
+function cycleOf(data: Expr | undefined, experiment: Experiment): number {
+  if (data?.op !== 'kind') return Number.NaN;
+  const { classes, data: source } = data.args;
+  if (data.kind === 'blobs') return classes.op === 'literal' ? Number(classes.value) : Number.NaN;
+  if (!source) return CYCLIC_CLASSES[data.kind] ?? 0;
+  const cycles = choicesOf(source, experiment).map((one) => cycleOf(one, experiment));
+  if (cycles.every((cycle) => cycle === 0)) return 0;
+  if (classes && classes.op !== 'list') return Number.NaN;
+  return classes?.items.length || (cycles.length === 1 ? cycles[0] : Number.NaN);
 }
+
+/** Whether workers that take the rows in turn can miss a class, because their number shares a factor with the classes. */
+function mayMissClasses(experiment: Experiment, kinds: readonly PlannedKind[]): boolean {
+  const datasets = kinds.filter(({ category }) => category === 'dataset');
+  const sources = datasets.map(({ args }) => args.data);
+  const cycles = datasets.filter((data) => !sources.includes(data)).map((data) => cycleOf(data, experiment));
+  const counts = kinds.flatMap(({ category, args }) => (category === 'workers' ? choicesOf(args.count, experiment) : []));
+  const sharesFactor = (cycle: number, count: Expr | undefined): boolean =>
+    Number.isNaN(cycle) ||
+    count?.op !== 'literal' ||
+    Array.from({ length: cycle - 1 }, (_, i) => i + 2).some((k) => cycle % k === 0 && Number(count.value) % k === 0);
+  return cycles.some((cycle) => cycle !== 0 && counts.some((count) => sharesFactor(cycle, count)));
+}
+
+/** The final value is 0 if the last step ends a round, so the curve counts too. */
+const haveDiffered = ({ rows, otherCurves = [] }: ExperimentReport): boolean =>
+  rows.some(({ consensusError }) => Number(consensusError) > 0) ||
+  otherCurves.some(
+    ({ y, series }) =>
+      y.label === 'consensusError' && series.some(({ points }) => points.some((point) => Number(point.y) > 0)),
+  );
 
 const isTableOfCables = ({ kind, body, label }: PlannedKind): boolean =>
   !body && kind === 'fromFile' && /\.[ct]sv"/i.test(label);
@@ -86,26 +125,17 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     releases: ['0.1.0', '0.13.0'],
-    affects: ({ run, axes }, kinds) =>
-      isOperation('train', run) &&
-      Boolean(run.topology) &&
-      run.stop.form !== 'until' &&
-      axes.length > 0 &&
-      hasBuiltIn(kinds, ...LOCAL_METHODS),
-    affectsReport: ({ comparison, rows }) =>
-      comparison?.criteria[0].form === 'arrival' && rows.some(({ consensusError }) => Number(consensusError) > 0),
+    affects: (experiment, kinds) => mayRace(experiment) && hasBuiltIn(kinds, ...LOCAL_METHODS),
+    affectsReport: (report) =>
+      (report.comparison?.criteria ?? []).some(({ form, quantity }) => form === 'arrival' && quantity.unit === 's') &&
+      haveDiffered(report),
     advice:
       'a time to a loss could be read between two averages, which favours long periods and gossip; run it again before you quote one.',
   },
   {
     releases: ['0.1.0', '0.13.0'],
-    affects: (_, kinds) =>
-      kinds.some(({ args }) => mayBe(args.split, 'dealt')) &&
-      kinds.some(
-        (data) =>
-          data.category === 'dataset' &&
-          kinds.some((workers) => workers.category === 'workers' && mayMissClasses(data, workers)),
-      ),
+    affects: (experiment, kinds) =>
+      kinds.some(({ args }) => mayBe(args.split, 'dealt')) && mayMissClasses(experiment, kinds),
     advice:
       '`split: dealt` gave the workers different classes, although the manual called it IID; use `split: shuffled` for IID data.',
   },
@@ -143,8 +173,8 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     releases: ['0.1.0', '0.13.0'],
-    affects: (_, kinds) =>
-      kinds.some(timesOneSample) && kinds.some(({ kind, args }) => kind === 'network' && !isLiteral(args.batch, 1)),
+    affects: (experiment, kinds) =>
+      kinds.some((kind) => timesOneSample(kind, experiment)) && kinds.some(({ kind, args }) => kind === 'network' && !isLiteral(args.batch, 1)),
     advice:
       'unless `samples` was written, the `accelerator` of the workers timed one sample instead of their batch; run it again.',
   },

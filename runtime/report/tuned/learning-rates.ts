@@ -157,6 +157,9 @@ function wholeStepFactors({ assignments, forms, partial }: Steps, parameters: re
     }
     if (term.op === 'if') return commonFactors([term.whenTrue, term.whenFalse], seen);
     if (term.op === 'unary' || isMean(term)) return of(partsOf(term)[0]);
+    // A warm-up such as `min(peak * step / 10, peak)` is proportional to what all its arguments share.
+    if (term.op === 'call' && ['min', 'max'].includes(term.fn) && term.args.length > 1)
+      return commonFactors(term.args, seen);
     if (term.op !== 'binary') return [];
     if (term.operator === '+' || term.operator === '-') return commonFactors(partsOf(term), seen);
     return term.operator === '*' ? partsOf(term).flatMap(of) : term.operator === '/' ? of(term.left) : [];

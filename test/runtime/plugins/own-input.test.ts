@@ -100,6 +100,12 @@ describe('the posterior of a regression', () => {
     assert.equal(ofSum.split(';')[0], ofMean.split(';')[0]);
   });
 
+  it('keeps a summed loss after a pretraining', async () => {
+    const problem = `pretrained(twoLayerNetwork(${DATA}, hidden: 2, intercept: true, reduction: sum), sgd(0.001), steps: 1)`;
+    const note = await noteOf('posterior/scale', `posterior(${problem}) with svgd(0.001, 4) for 1 steps`);
+    assert.equal(note?.data?.scale, 1);
+  });
+
   it('does not measure the residuals between two modes', async () => {
     // The slope 0.5 is the product of two weights, whose signs can both be reversed. The best residuals are 1 and -1.
     const { runsOf } = withTables({

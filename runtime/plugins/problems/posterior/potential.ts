@@ -37,7 +37,8 @@ export function createPotential({ problem, prior, scale, spread }: PosteriorValu
   const center = new Float64Array(inner.dimension);
   inner.start(center, createStream(0, 0, 'start'));
   const nSamples = inner.local?.samples?.().rows.length ?? inner.data?.nSamples ?? facts.nSamples;
-  const isSummed = values.reduction === 'sum' && descriptor.params.reduction?.kind === 'choice';
+  // The kind of the loss also passes through wrappers such as `pretrained`.
+  const isSummed = typeof facts.lossKind === 'string' && facts.lossKind.startsWith('summed ');
   const factor = scale || (isSummed ? 1 : (nSamples ?? 1));
   const precision = prior > 0 ? prior ** -2 : 0;
   const metrics = [...descriptor.metrics, ...(facts.metrics ?? [])];

@@ -7,6 +7,7 @@ import { correctedWarnings } from '../../../../runtime/report/notes/corrected-wa
 import { planned } from '../../../held-out/project.ts';
 import { STRAGGLER, writeTraces } from '../../nccl/traces/write-traces.ts';
 import { planBeside } from '../../networks/files/plan-beside.ts';
+import { reportOf } from '../../report/report-of.ts';
 
 const SEARCH = 'with sgd(lr) for 9 steps\nsearch lr = 0.01 .. 1 log\nminimize loss within 9 runs';
 const WRITTEN = 'problem level {\nstate w = [0]\nloss = mean((w[0] - labels(blobs, batch: 4)) ^ 2)\n}';
@@ -16,6 +17,7 @@ const { version: CURRENT } = JSON.parse(readFileSync('package.json', 'utf8'));
 
 const ALL = ['0.9.0', '0.11.0', '0.12.0'];
 const RACE = 'across workers(2, computeTime: 1 s) on ring(2, bandwidth: 1 GB/s) using ring';
+const THREE_DIGITS = 'prepared(digits, classes: [3, 5, 8])';
 const PERIODS = 'vary period = [1, 8]';
 
 const CASES: readonly (readonly [training: string, warned: readonly string[]])[] = [
@@ -26,6 +28,11 @@ const CASES: readonly (readonly [training: string, warned: readonly string[]])[]
   ['softmaxRegression(digits, split: dealt) with sgd(0.1) across workers(6) for 1 steps', ALL],
   ['softmaxRegression(digits, split: dealt, batch: 8) with sgd(0.1) across workers(7) for 1 steps', []],
   ['softmaxRegression(blobs(classes: 7), split: dealt) with sgd(0.1) across workers(7) for 1 steps', ALL],
+  [`quadratic([5]) with localSgd(0.1, period) ${RACE} for 16 steps\n${PERIODS}\nminimize loss`, []],
+  ['softmaxRegression(iris, split: dealt) with sgd(0.1) across workers(n) for 1 steps\nvary n = [2, 4, 8]', []],
+  ['softmaxRegression(iris, split: dealt) with sgd(0.2) across workers(n) for 1 steps\nvary n = [2, 6]', ALL],
+  [`softmaxRegression(${THREE_DIGITS}, split: dealt) with sgd(0.1) across workers(3) for 1 steps`, ALL],
+  [`softmaxRegression(${THREE_DIGITS}, batch: 8, split: dealt) with sgd(0.1) across workers(4) for 1 steps`, []],
   [`level ${SEARCH}`, ['0.11.0']],
   [`p ${SEARCH}\nvary p = [deepNetwork([4], iris, batch: 8)]`, ['0.11.0']],
   [`softmaxRegression(iris, batch: 0) ${SEARCH}`, []],
@@ -36,6 +43,10 @@ const CASES: readonly (readonly [training: string, warned: readonly string[]])[]
   [`quadratic([2]) with sgd(0.1) across ${HALVED.replace('bf16', 'fp32')} for 1 steps`, []],
   [`network(dense(4, 3), data: iris, batch: 8) with sgd(0.1) across ${TIMED} for 1 steps`, ALL],
   [`network(dense(4, 3), data: iris, batch: 1) with sgd(0.1) across ${TIMED} for 1 steps`, []],
+  [
+    'network(dense(4, 3), data: iris, batch: 4) with sgd(0.1) across workers(2, accelerator: a) for 1 steps\nvary a = [throughput(1 MFLOP/s), systolic]',
+    ALL,
+  ],
 ];
 
 describe('the warning on corrected results', () => {
@@ -49,6 +60,16 @@ describe('the warning on corrected results', () => {
       );
     });
   }
+
+  it('is given for the JSON of a race whose last step ends a round', async () => {
+    const report = await reportOf(
+      `train quadratic([1, 3], noise: 0.01) with localSgd(0.1, period) across workers(2, computeTime: 100 ms, gradient: 100 MB)
+        on ring(2, bandwidth: 1 Gbps) using ring for 32 steps`,
+      PERIODS,
+    );
+    assert.ok(report.rows.every(({ consensusError }) => consensusError === 0));
+    assert.equal(correctedWarnings('0.12.0', { report }).length, 1);
+  });
 
   it('is given for a profile without steps', async () => {
     const [marked] = writeTraces(STRAGGLER);
