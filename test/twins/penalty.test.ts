@@ -116,6 +116,7 @@ describe('an argument of a written loss', () => {
     [false, ERROR, 'a * (features(data, batch: 0) @ w)'],
     [false, ERROR, 'features(data, batch: 0) @ (a * w)'],
     [false, ERROR, 'features(data, batch: round(a)) @ w'],
+    [false, ERROR, '(features(data, batch: 0) / sqrt(mean(features(data, batch: 0) ^ 2))) @ w / a'],
     [false, 'mean(log(1 + exp(p)) - y * p)', 'features(data, batch: 0) @ w / a'],
     [false, `${ERROR} + a * dot(w, w) - stopGradient(a * dot(w, w))`],
     [false, 'mean((p - y) ^ 2 + penalty(a * p ^ 2))'],

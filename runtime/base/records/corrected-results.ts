@@ -128,7 +128,8 @@ export const CORRECTIONS: readonly Correction[] = [
     affects: (experiment, kinds) => mayRace(experiment) && hasBuiltIn(kinds, ...LOCAL_METHODS),
     affectsReport: (report) =>
       (report.comparison?.criteria ?? []).some(({ form, quantity }) => form === 'arrival' && quantity.unit === 's') &&
-      haveDiffered(report),
+      haveDiffered(report) &&
+      !hasMetric(report, 'meanDrift'),
     advice:
       'a time to a loss could be read between two averages, which favours long periods and gossip; run it again before you quote one.',
   },
@@ -163,7 +164,8 @@ export const CORRECTIONS: readonly Correction[] = [
     releases: ['0.1.0', '0.13.0'],
     affects: ({ run }, kinds) =>
       isOperation('train', run) &&
-      kinds.some(({ category, kind }) => category === 'compressor' && kind !== 'uncompressed') &&
+      (kinds.some(({ category, kind }) => category === 'compressor' && kind !== 'uncompressed') ||
+        hasBuiltIn(kinds, 'deMo', 'sparseLoCo')) &&
       kinds.some(
         ({ category, args: { precision } }) =>
           category === 'workload' && (mayBe(precision, 'bf16') || mayBe(precision, 'fp16')),

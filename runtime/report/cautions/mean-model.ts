@@ -34,7 +34,8 @@ type Facts =
 const MEAN = "the mean of its workers' models, which no worker has";
 
 export const meanModel = defineCaution<Facts>({
-  find: (reported, verdict) => unpaidArrival(reported, verdict) ?? unpaidLead(reported, verdict),
+  find: (reported, verdict) =>
+    isAveraging(reported) ? undefined : (unpaidArrival(reported, verdict) ?? unpaidLead(reported, verdict)),
   word(facts) {
     if (facts.about === 'arrival') {
       const text = `The time of ${quoted(facts.name)} is for ${MEAN}. Use \`until\` for the time at which a worker has such a model.`;
@@ -54,6 +55,9 @@ export const meanModel = defineCaution<Facts>({
     );
   },
 });
+
+/** The metrics of a consensus problem describe the values of all workers. Only such a problem has a drift of their mean. */
+const isAveraging = ({ study }: Reported): boolean => study.experiment.metrics.some(({ name }) => name === 'meanDrift');
 
 const runsOf = ({ point }: RankedCandidate, { points }: Reported): readonly SummaryRecord[] =>
   points.find((one) => point && isAt(one, point))?.runs ?? [];

@@ -1,6 +1,7 @@
 /** Finds the settings whose best value is at an end of the searched range, so that the optimum may lie outside of it. */
 
 import { min } from 'simple-statistics';
+import type { Expr } from '../../api/expr.ts';
 import { expressionsOf } from '../../api/operations.ts';
 import type { AxisGroup, Experiment } from '../../api/plan.ts';
 import type { SearchResult } from '../../api/report.ts';
@@ -14,6 +15,8 @@ import type { SearchedSpace } from './searched-space.ts';
 
 /** Share of a continuous range that counts as its end. */
 const END = 0.02;
+/** The names that problems give to the factors of their penalties. */
+const PENALTIES = ['regularization', 'l1', 'lambda'];
 
 /** Choices have no ends, and in a list of two numbers each is one. A wider range cannot help a setting without an effect. */
 export function axesAtEnds(
@@ -38,7 +41,7 @@ export function axesAtEnds(
 }
 
 /**
- * Whether the range starts at 0 for an argument of an optimizer, as for a momentum or a weight decay, so that nothing lies
+ * Whether the range starts at 0 for a penalty or for an argument of an optimizer, such as a momentum, so that nothing lies
  * below it. The exponent in `sgd(10 ^ e)` and the argument of a written optimizer can be negative.
  */
 function startsSwitchedOff(group: AxisGroup, { run, columns, axes }: Experiment): boolean {
@@ -48,10 +51,13 @@ function startsSwitchedOff(group: AxisGroup, { run, columns, axes }: Experiment)
   const choices = axes.flatMap((line) => (line.searched?.form === 'values' && line.searched.choices?.flat()) || []);
   return [...expressionsOf(run), ...columns.map(({ expr }) => expr), ...choices]
     .flatMap(subexpressions)
-    .flatMap((part) =>
-      part.op === 'kind' && part.category === 'optimizer' && !part.body ? Object.values(part.args) : [],
-    )
+    .flatMap((part) => (part.op === 'kind' && !part.body ? nonNegativeArguments(part) : []))
     .some((argument) => argument.op === 'name' && argument.name === group.axes[0].name);
+}
+
+function nonNegativeArguments({ category, args }: Extract<Expr, { op: 'kind' }>): readonly Expr[] {
+  if (category === 'optimizer') return Object.values(args);
+  return category === 'problem' ? PENALTIES.flatMap((name) => args[name] ?? []) : [];
 }
 
 /** The evidence is the trials that differ from the best one only in this setting, or else all that differ in it. */

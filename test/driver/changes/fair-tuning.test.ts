@@ -48,6 +48,7 @@ const BODIES: Readonly<Record<string, readonly [string, string, string]>> = {
   ],
   'a factor beside a named rate': ['scale, stepSize', 'x = x - scale * stepSize * gradient', '0.5, lr'],
   'a named rate inside `min`': ['c, lr', 'x = x - min(lr, c / norm(gradient)) * gradient', '0.5, lr'],
+  'a warm-up inside `min`': ['n, a', 'x = x - min(a * (step + 1) / n, a) * gradient', '0.5, lr'],
   'a decaying state': ['decay, first', 'state s: real = first\ns = decay * s\nx = x - s * gradient', '0.5, lr'],
   'a velocity': ['beta, a', 'state v = 0\nv = beta * v - a * gradient\nx = x + v', '0.5, lr'],
   'a first value that is replaced': [

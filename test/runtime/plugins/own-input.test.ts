@@ -162,6 +162,11 @@ describe('an attack', () => {
     assert.equal(note?.data?.kept, 0.8);
     assert.equal(await noteOf('attack/kept-labels', lineOf('iris', 5, '20%')), undefined);
   });
+
+  it('may be aimed at one class', async () => {
+    const line = lineOf('iris', 5, '20%').replace('labelFlip', 'backdoor(1, target: 0)');
+    assert.equal(await noteOf('attack/kept-labels', line), undefined);
+  });
 });
 
 describe('a rival that predicts only the largest class', () => {

@@ -86,6 +86,15 @@ describe('a time to a loss after `for`', () => {
     assert.ok(sentenceOf(report, 'training/mean-model'));
   });
 
+  it('has no mean model in a consensus problem', async () => {
+    const report = await reportOf(
+      'train consensus with randomizedGossip across workers(8, gradient: 10 MB) on t for 200 steps',
+      'vary t = [ring(8, bandwidth: 1 Gbps), hypercube(3, bandwidth: 1 Gbps)]',
+    );
+    assert.equal(report.comparison?.criteria[0].form, 'arrival');
+    assert.equal(sentenceOf(report, 'training/mean-model'), undefined);
+  });
+
   it('is not equal to an upper bound of the same size', async () => {
     // The first step of `sgd` solves the problem after 0.9 s, but only every second step is stored.
     for (const methods of ['sgd(1), localSgd(1, period: 10)', 'localSgd(1, period: 10), sgd(1)']) {

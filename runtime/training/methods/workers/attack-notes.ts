@@ -45,7 +45,9 @@ function notesOnKeptLabels(
     random: createStream(0, 0, 'attack'),
   };
   const { relabel } = descriptor.build(values, setting, problem);
-  const { labels } = problem.data;
+  const { labels, nClasses } = problem.data;
+  // An attack that merges classes is aimed at some of them, and keeps the others on purpose.
+  if (new Set(Array.from({ length: nClasses }, (_, one) => relabel?.(one))).size < nClasses) return [];
   const kept = labels.filter((one) => relabel?.(one) === one).length / labels.length;
   if (!(kept > 0.5)) return [];
   const text = `\`${label}\` leaves ${percent(kept)} of the training labels unchanged, because it maps their class to itself; rename the classes to change their order, or choose another attack`;

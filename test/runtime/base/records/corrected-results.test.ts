@@ -40,6 +40,7 @@ const CASES: readonly (readonly [training: string, warned: readonly string[]])[]
   ['softmaxRegression(iris, batch: 8) with sgd(0.1) for 9 steps', []],
   ['scaledEnergy(gaussianMixture) with sgd(0.1) for 9 steps', ALL],
   [`quadratic([1]) with sgd(0.1) across ${HALVED} for 1 steps`, ALL],
+  [`quadratic([6]) with deMo(0.1) across ${HALVED.replace(', compressor: signs', '')} for 1 steps`, ALL],
   [`quadratic([2]) with sgd(0.1) across ${HALVED.replace('bf16', 'fp32')} for 1 steps`, []],
   [`network(dense(4, 3), data: iris, batch: 8) with sgd(0.1) across ${TIMED} for 1 steps`, ALL],
   [`network(dense(4, 3), data: iris, batch: 1) with sgd(0.1) across ${TIMED} for 1 steps`, []],

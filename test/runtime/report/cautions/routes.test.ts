@@ -265,6 +265,12 @@ describe('a search of one method', () => {
     assert.deepEqual(cautions, ['identicalPoints']);
   });
 
+  it('advises no regularization below 0', async () => {
+    const run = 'train softmaxRegression(iris, batch: 0, regularization: k) with sgd(0.1) for 3 steps';
+    const { report } = await answerTo('', run, 'search k = [0, 0.1, 1]', 'minimize loss');
+    assert.deepEqual([report.searches?.[0].best[0].axes, report.searches?.[0].atEnds], [{ k: 0 }, undefined]);
+  });
+
   it('advises no weight decay below 0, but a lower exponent', async () => {
     const endsFor = async (method: string, range: string) => {
       const run = `train quadratic([1]) with ${method} for 3 steps`;
