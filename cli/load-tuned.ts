@@ -2,7 +2,14 @@
 import { offerTuning } from '../driver/changes/offer-tuning.ts';
 import { chooseExperiments, listExperiments } from '../driver/choose-experiments.ts';
 import { type Environment, UsageError } from '../driver/environment.ts';
-import { addressOf, issuesInOldText, type LoadedFile, type LoadedIssue, loadText, readSource } from '../driver/load-file.ts';
+import {
+  addressOf,
+  issuesInOldText,
+  type LoadedFile,
+  type LoadedIssue,
+  loadText,
+  readSource,
+} from '../driver/load-file.ts';
 import { modelsOf } from '../driver/with-torch.ts';
 import type { Analyze } from '../language/analyze.ts';
 import type { Setting } from '../language/override.ts';

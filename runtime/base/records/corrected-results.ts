@@ -49,7 +49,10 @@ function choicesOf(argument: Expr | undefined, { axes }: Experiment): readonly (
 const isFullBatch = ({ body, args }: PlannedKind): boolean => !body && isLiteral(args.batch, 0);
 
 /** Workers whose compute time comes from the problem's own layers on an accelerator, for one sample. */
-const timesOneSample = ({ kind, args: { accelerator, computeTime, gradient } }: PlannedKind, experiment: Experiment): boolean =>
+const timesOneSample = (
+  { kind, args: { accelerator, computeTime, gradient } }: PlannedKind,
+  experiment: Experiment,
+): boolean =>
   kind === 'workers' &&
   choicesOf(accelerator, experiment).some((one) => one?.op === 'kind' && isLiteral(one.args.samples, 1)) &&
   mayBe(computeTime, 0) &&
@@ -88,7 +91,9 @@ function mayMissClasses(experiment: Experiment, kinds: readonly PlannedKind[]): 
   const datasets = kinds.filter(({ category }) => category === 'dataset');
   const sources = datasets.map(({ args }) => args.data);
   const cycles = datasets.filter((data) => !sources.includes(data)).map((data) => cycleOf(data, experiment));
-  const counts = kinds.flatMap(({ category, args }) => (category === 'workers' ? choicesOf(args.count, experiment) : []));
+  const counts = kinds.flatMap(({ category, args }) =>
+    category === 'workers' ? choicesOf(args.count, experiment) : [],
+  );
   const sharesFactor = (cycle: number, count: Expr | undefined): boolean =>
     Number.isNaN(cycle) ||
     count?.op !== 'literal' ||
@@ -100,8 +105,10 @@ function mayMissClasses(experiment: Experiment, kinds: readonly PlannedKind[]): 
 const haveDiffered = ({ rows, otherCurves = [] }: ExperimentReport): boolean =>
   rows.some(({ consensusError }) => Number(consensusError) > 0) ||
   otherCurves.some(
-    ({ y, series }) =>
-      y.label === 'consensusError' && series.some(({ points }) => points.some((point) => Number(point.y) > 0)),
+    (chart) =>
+      chart.kind === 'line' &&
+      chart.y.label === 'consensusError' &&
+      chart.series.some(({ points }) => points.some((point) => Number(point.y) > 0)),
   );
 
 const isTableOfCables = ({ kind, body, label }: PlannedKind): boolean =>
@@ -176,7 +183,8 @@ export const CORRECTIONS: readonly Correction[] = [
   {
     releases: ['0.1.0', '0.13.0'],
     affects: (experiment, kinds) =>
-      kinds.some((kind) => timesOneSample(kind, experiment)) && kinds.some(({ kind, args }) => kind === 'network' && !isLiteral(args.batch, 1)),
+      kinds.some((kind) => timesOneSample(kind, experiment)) &&
+      kinds.some(({ kind, args }) => kind === 'network' && !isLiteral(args.batch, 1)),
     advice:
       'unless `samples` was written, the `accelerator` of the workers timed one sample instead of their batch; run it again.',
   },

@@ -54,7 +54,9 @@ export const narrowLead = defineCaution({
     const narrow = closestLeads(standings, isOfErrors).filter(
       (lead) => lead.share - lead.interval <= TUNING_MARGIN && !isExact(lead),
     );
-    return narrow.length > 0 ? { standings, narrow, settings, isOfErrors, isMain: standings === comparison.main } : undefined;
+    return narrow.length > 0
+      ? { standings, narrow, settings, isOfErrors, isMain: standings === comparison.main }
+      : undefined;
   },
   word({ standings, narrow, settings, isOfErrors, isMain }, { study: { planned } }) {
     const [{ winner, rival, share, interval }] = narrow;
@@ -91,7 +93,9 @@ function isAccuracy({ criterion: { quantity, better } }: Standings, { study, que
   const { resolve, metricOf } = study.results.quantities;
   const resolved = resolve(expr);
   const metric = metricOf(resolved.op === 'fold' && FOLDS_OF_VALUES.includes(resolved.fn) ? resolved.target : expr);
-  return better === 'higher' && ACCURACIES.includes(OWN_METRICS.find(({ name }) => name === metric)?.of ?? metric ?? '');
+  return (
+    better === 'higher' && ACCURACIES.includes(OWN_METRICS.find(({ name }) => name === metric)?.of ?? metric ?? '')
+  );
 }
 
 const hasSettled = ([best, second]: readonly RankedTrial[]): boolean =>

@@ -71,6 +71,8 @@ export function createSizeNotes({ workers, optimizer }: TrainingParts, problem: 
   function hasKnownShape({ count, layers: [shape], part }: SentMessage): boolean {
     if (count === dimension) return true;
     if (part) return count === part.count;
+    // Whole vectors side by side, as in `hstack(g, m)`, each grow with the model.
+    if (shape.rows === dimension) return true;
     const sides = [shape.rows, shape.columns];
     return layers.some(({ rows, columns }) => rows * columns === count && sides.includes(rows));
   }

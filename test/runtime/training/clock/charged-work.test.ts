@@ -59,6 +59,13 @@ describe('the charged size', () => {
     assert.deepEqual(having(runs, /neither the model nor a layer.*charged 14 MB per step/), [false, true]);
   });
 
+  it('of two whole vectors side by side is two models, without a warning', async () => {
+    const body = 'optimizer both { x = x - 0.1 * mean(average(hstack(gradientAt(x), x)), over: columns) }';
+    const times = { both: 1.5 * 2 * 0.236 };
+    const runs = await assertTimes(`net with rule across workers(4, gradient: 236 MB) ${ON_LAN}`, times, body);
+    assert.deepEqual(having(runs, /neither the model nor a layer/), [false]);
+  });
+
   it('of a few statistics has a warning whose advice gives 4 B for each', async () => {
     const bodies = `optimizer packed { x = x * average(vector([worker, 1]))[1] }
       optimizer single { x = x * average(worker) / average(worker + 1) }`;
