@@ -73,7 +73,7 @@ describe('a shape that is planted in records', () => {
     const random = seededStream('planted shapes');
     const reportWith = await createSweep(UNSORTED, 5);
     const found = Object.entries(SHAPES).flatMap(([expected, curve]) =>
-      Array.from({ length: 10 }, () => {
+      Array.from({ length: 50 }, () => {
         const summary = summaryOf(reportWith((x) => curve(x) * Math.exp(0.03 * random.normal())).comparison?.trend);
         return summary === expected ? 'found' : ['plain', 'none'].includes(summary) ? 'weakened' : 'other';
       }),
