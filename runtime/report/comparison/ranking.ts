@@ -73,9 +73,10 @@ const byShortfall = (a: Score, b: Score): number => classOf(a) - classOf(b) || (
 /** Equal means can have different verdicts against a third candidate, so the order of the file must not choose among them. */
 function bySeeds(a: Score, b: Score): number {
   const settled = (a.crossing?.settled.value ?? 0) - (b.crossing?.settled.value ?? 0);
-  return (
-    settled || (a.samples?.map((value, i) => compareWithinRounding(value, b.samples?.[i] ?? value)).find(Boolean) ?? 0)
-  );
+  const seeds = a.samples?.map((value, i) => compareWithinRounding(value, b.samples?.[i] ?? value)).find(Boolean);
+  // Equal arrivals can still share their curves with different rivals.
+  const [keyOfA = '', keyOfB = ''] = [a.crossing?.key, b.crossing?.key];
+  return settled || seeds || Number(keyOfA < keyOfB) - Number(keyOfA > keyOfB);
 }
 
 export const leadersOf = ({ entries, nLeaders }: Ranking): readonly Entry[] => entries.slice(0, nLeaders);

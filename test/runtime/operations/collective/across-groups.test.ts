@@ -60,8 +60,11 @@ describe('a collective across groups', () => {
       const times: number[] = [];
       for (const job of jobs)
         times.push(await timeOf([job, ...jobs.filter((other) => other !== job)].join('\nbeside ')));
-      const [{ metrics }] = await run(line);
-      assertNear(metrics.time, Math.max(...times), 0.01, line);
+      const [{ metrics, notes }] = await run(line);
+      // On a grid, groups also try routes that avoid each other's chips, which separate jobs do not know of.
+      const avoidsOthers = algorithm === 'ring' && /borrow their cables/.test(String(notes));
+      if (avoidsOthers) assert.ok(Number(metrics.time) <= 1.01 * Math.max(...times), line);
+      else assertNear(metrics.time, Math.max(...times), 0.01, line);
       assert.ok(Number(metrics.efficiency) <= 1 + 1e-9, line);
     }
   });

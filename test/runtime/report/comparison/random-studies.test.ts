@@ -45,7 +45,8 @@ const linesOf = ({ head, axes }: RandomStudy): readonly string[] => [
 const verdictsOf = ({ comparison }: ExperimentReport) =>
   comparison?.criteria.map(({ form, caveat, conditions }) => {
     const verdicts = conditions.map(({ at, level, winner, nLeaders, ranking }) => {
-      const leaders = ranking.slice(0, nLeaders).map(({ name }) => name);
+      // A name with several axes lists them in the order of the file.
+      const leaders = ranking.slice(0, nLeaders).map(({ name }) => name.split(', ').sort().join());
       return JSON.stringify([at, level, winner, leaders.sort()]);
     });
     return [form, caveat, verdicts.sort()];
