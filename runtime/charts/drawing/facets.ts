@@ -66,6 +66,9 @@ export function heatmapsOf(model: HeatmapModel): readonly (HeatmapModel & Colour
   }));
 }
 
+/** The names of more plots would make the legend push them out of a small panel. */
+const MAX_NAMED_PLOTS = 2;
+
 /** A plot with the legend of the whole grid. A chosen setting that differs names its plots: `2 for dense and 8 for sparse`. */
 export function legendPlot(model: SeriesChartModel): SeriesChartModel {
   if (!model.facets) return model;
@@ -75,7 +78,9 @@ export function legendPlot(model: SeriesChartModel): SeriesChartModel {
     const chosen = [...names].map((name) => {
       const values = plots.map((plot) => plot.series[index].chosen?.[name]);
       const ofPlots = values.flatMap((value, k) => (value === undefined ? [] : [`${value} for ${plots[k].title}`]));
-      return [name, new Set(values).size === 1 ? values[0] : andList(ofPlots)];
+      const inOrder = `${andList(values.map((value) => value ?? '–'))} by plot`;
+      const differing = plots.length <= MAX_NAMED_PLOTS ? andList(ofPlots) : inOrder;
+      return [name, new Set(values).size === 1 ? values[0] : differing];
     });
     return { ...(group.find(({ points }) => points.length > 0) ?? group[0]), chosen: Object.fromEntries(chosen) };
   });
