@@ -34,6 +34,19 @@ describe('the answer in the panel', () => {
     await host.run(study());
   });
 
+  it('keeps the samples of its curves in the table when the width of the panel changes', async () => {
+    const samples = part('.answer-table .swatch:visible');
+    assert.equal(await samples.count(), 3);
+    for (const width of [SIZE.width + 100, SIZE.width]) {
+      const resized = await host.panel.evaluateHandle(() => ({
+        done: new Promise((resolve) => addEventListener('resize', resolve, { once: true })),
+      }));
+      await host.panel.setViewportSize({ ...SIZE, width });
+      await resized.evaluate(async ({ done }) => void (await done));
+      assert.equal(await samples.count(), 3);
+    }
+  });
+
   it('has its reason, and explains the winner against its rival in the colours of the legend', async () => {
     assert.match(
       await textOf(part('.reason')),

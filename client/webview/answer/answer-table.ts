@@ -120,8 +120,9 @@ export function createAnswerTable({ onOpenPoint, onTooWide, onResize }: AnswerTa
   window.addEventListener('resize', () => {
     if (width === window.innerWidth) return;
     width = window.innerWidth;
-    drawn = '';
     onResize();
+    // The same table keeps its buttons, because only a chart that is drawn again fills new ones.
+    fit();
   });
 
   return {
