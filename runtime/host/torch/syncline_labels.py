@@ -106,7 +106,7 @@ def label_key(batch: Any, outputs: Sequence[Any], recorded: CrossEntropyCalls) -
 
 
 def has_own_loss(scores: Any, labels: Any, recorded: CrossEntropyCalls) -> bool:
-    """Whether these scores fit the labels, and `cross_entropy` only gets other ones, as those of an auxiliary task."""
+    """Whether these scores fit the labels, and `cross_entropy` only gets other scores, as in an auxiliary task."""
     if scores is None or labels is None or labels.is_floating_point() or scores.dim() != 2:
         return False
     is_classified = any(call["input"].shape == scores.shape for call in recorded.calls)
