@@ -75,6 +75,8 @@ describe('logs of nccl-tests in experiments', () => {
                                      ^^^^^^^^^^^^^^^^^^^^^^ workload/file expected all-reduces that repeat in every step, found no repeating pattern; use a log of ten steps or more
       workload d = fromNcclInspector("sharded-training.jsonl")
                                      ^^^^^^^^^^^^^^^^^^^^^^^^ warning workload/omitted omits 100 % of the logged bytes: \`allGather\` among 8 ranks, \`reduceScatter\` among 8 ranks
+      workload e = fromNcclInspector("equal-layers.jsonl")
+                                     ^^^^^^^^^^^^^^^^^^^^ warning workload/equal-parts if they are 3 steps, the workload is 3 times too large
       workload c = fromNcclInspector("nccl-right.txt")
                                      ^^^^^^^^^^^^^^^^ workload/file line 1 of the file: expected NCCL Inspector operations, found none
     `));

@@ -6,7 +6,7 @@ import { median } from 'simple-statistics';
 import { FileError } from '../../base/files/file-error.ts';
 import { PROGRAMS } from '../../collectives/schedule/collectives.ts';
 import { type InspectedCall, readInspectorLog } from './read-inspector-log.ts';
-import { MIN_REPETITIONS, possibleLayers, repeatingPart } from './repeating-part.ts';
+import { MIN_REPETITIONS, repeatingPart } from './repeating-part.ts';
 
 export interface InspectedTraining {
   readonly points: readonly InspectedSize[];
@@ -14,8 +14,8 @@ export interface InspectedTraining {
   readonly step: readonly number[];
   /** The share of the repeated bytes that is not in `step`, and its collectives. Absent if it is negligible. */
   readonly omitted?: { readonly share: number; readonly collectives: readonly string[] };
-  /** Present if `step` could also be one of this many equal layers. */
-  readonly nLayers?: number;
+  /** Present if `step` could also be this many equal steps. */
+  readonly nEqualParts?: number;
 }
 
 export interface InspectedSize {
@@ -38,15 +38,13 @@ export function readInspectedTraining(text: string): InspectedTraining {
     const found = [...new Set(calls.map(({ collective }) => `\`${collective}\``))].join(' and ');
     throw new FileError(1, `expected all-reduces, found only ${found}`, 'use the log of a data-parallel training run');
   }
-  const sizes = sizesOf(reducing);
-  const step = repeatingPart(sizes);
-  const nLayers = possibleLayers(sizes, step);
+  const { step, nEqualParts } = repeatingPart(sizesOf(reducing));
   const omitted = omittedOf(calls, step);
   return {
     points: pointsOf(reducing),
     step,
     ...(omitted.share > NEGLIGIBLE && { omitted }),
-    ...(nLayers && { nLayers }),
+    ...(nEqualParts && { nEqualParts }),
   };
 }
 

@@ -15,38 +15,50 @@ const MIN_BUCKET = 1e6;
 export const MIN_REPETITIONS = 3;
 /** A longer period is preferred if it has at most this part of the mismatches. */
 const BETTER = 0.25;
+/** A layer has at most this many buckets. */
+const MAX_LAYER_BUCKETS = 4;
 
-/** One repetition of these message sizes; empty if the sequence does not repeat. */
-export function repeatingPart(sequence: readonly number[]): readonly number[] {
+export interface RepeatingPart {
+  /** Message sizes of one repetition; empty if the sequence does not repeat. */
+  readonly step: readonly number[];
+  /** Present if `step` consists of this many equal parts, which could be its layers, or steps themselves. */
+  readonly nEqualParts?: number;
+}
+
+export function repeatingPart(sequence: readonly number[]): RepeatingPart {
   const items = sequence.slice(-LOOKED_AT);
   const distance = distanceIn(items, 1, 2, MAX_MISMATCHES);
-  if (distance === undefined) return [];
+  if (distance === undefined) return { step: [] };
   const part = partOf(sequence, distance);
   const bySize = groupBy(items, (size) => size);
   const isGradient = (size: number): boolean =>
     size >= MIN_GRADIENT && (bySize.get(size)?.length ?? 0) >= MIN_REPETITIONS;
   // If the step occurs only twice, too few of its buckets count as gradients.
-  if (part.some((size) => size >= MIN_BUCKET && !isGradient(size))) return part;
+  if (part.some((size) => size >= MIN_BUCKET && !isGradient(size))) return { step: part };
   // A loss that is reduced every five steps makes `part` five steps long, so the gradients decide. If they all have one
   // size, only the metrics show the steps.
   const gradients = items.filter(isGradient);
   const period = periodOf(gradients) ?? 1;
   const isStep = period === 1 || (hasAllBuckets(part, gradients) && part.filter(isGradient).length <= period);
-  return isStep ? part : partOf(sequence.filter(isGradient), period);
+  if (isStep) return { step: part };
+  return layersOrSteps(sequence, part, partOf(sequence.filter(isGradient), period));
 }
 
-/** A layer has at most this many buckets. */
-const MAX_LAYER_BUCKETS = 4;
-
 /**
- * The number of times that `step` repeats between two metrics, if it is so short that it could also be one of that many
- * equal layers. The sizes cannot tell these apart.
+ * A few `buckets` that repeat between two metrics are equal layers, or the steps of a small model whose metrics are
+ * reduced every few steps. Only DDP's first step tells which, because it reduces the whole gradient in one message.
  */
-export function possibleLayers(sequence: readonly number[], step: readonly number[]): number | undefined {
-  const distance = distanceIn(sequence.slice(-LOOKED_AT), 1, 2, MAX_MISMATCHES);
-  if (distance === undefined || step.length > MAX_LAYER_BUCKETS) return undefined;
-  const count = partOf(sequence, distance).filter((size) => step.includes(size)).length / step.length;
-  return Number.isInteger(count) && count > 1 ? count : undefined;
+function layersOrSteps(
+  sequence: readonly number[],
+  betweenMetrics: readonly number[],
+  buckets: readonly number[],
+): RepeatingPart {
+  const nEqualParts = betweenMetrics.filter((size) => buckets.includes(size)).length / buckets.length;
+  if (buckets.length > MAX_LAYER_BUCKETS || !Number.isInteger(nEqualParts) || nEqualParts <= 1)
+    return { step: buckets };
+  const bytes = buckets.reduce((sum, size) => sum + size, 0);
+  if (sequence.includes(bytes)) return { step: buckets };
+  return sequence.includes(nEqualParts * bytes) ? { step: betweenMetrics } : { step: betweenMetrics, nEqualParts };
 }
 
 /**

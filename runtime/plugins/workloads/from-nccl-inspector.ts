@@ -19,7 +19,9 @@ proportion to their bytes.
 collectives that repeat, as with sharded parameters. A log without all-reduces is an error, and so is a log without repeated steps.
 
 **Steps** are found from the sizes alone. A step is the shortest repetition that has every recurring message of 1 MB or more, so compare
-\`gradientSize\` with your model. If all messages have the same size, each counts as a step.
+\`gradientSize\` with your model. If all messages have the same size, each counts as a step. Up to four messages that repeat between two small ones
+can be equal layers, or steps whose loss is seldom reduced. DDP's first step decides, because it reduces the whole gradient at once. If the log lacks it,
+they count as layers, with a warning.
 
 **Validated** by sizes and order for a log with known steps and other messages between them.`,
   cites: [
@@ -45,11 +47,11 @@ collectives that repeat, as with sharded parameters. A log without all-reduces i
   check: ({ file }): readonly Finding[] => {
     const found = (message: string, hint: string): Finding => ({ code: 'workload/file', message, hint, param: 'file' });
     try {
-      const { step, omitted, nLayers } = readInspectedTraining(file);
+      const { step, omitted, nEqualParts } = readInspectedTraining(file);
       if (step.length > 0)
         return [
           ...(omitted ? [omittedFinding(omitted.share, omitted.collectives)] : []),
-          ...(nLayers ? [layersFinding(nLayers)] : []),
+          ...(nEqualParts ? [equalPartsFinding(nEqualParts)] : []),
         ];
       return [
         found(
@@ -85,11 +87,11 @@ const omittedFinding = (share: number, collectives: readonly string[]): Finding 
   param: 'file',
 });
 
-const layersFinding = (count: number): Finding => ({
-  code: 'workload/omitted',
+const equalPartsFinding = (count: number): Finding => ({
+  code: 'workload/equal-parts',
   severity: 'warning',
-  message: `the same all-reduces occur ${count} times between two small ones, and are read as ${count} steps; if they are equal layers of one step, the workload has only one of them`,
-  hint: 'for such layers, use `fromProfile`, whose traces mark their steps',
+  message: `the same all-reduces occur ${count} times between two small ones, and are read as equal layers of one step; if they are ${count} steps, the workload is ${count} times too large`,
+  hint: 'if they are steps, log the training from its start, or use `fromProfile`, whose traces mark their steps',
   param: 'file',
 });
 

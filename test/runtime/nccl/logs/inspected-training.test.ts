@@ -85,14 +85,32 @@ describe('training seen by NCCL Inspector', () => {
     assert.deepEqual(readInspectedTraining(evaluated).step, step);
   });
 
-  it('says if its steps could also be equal layers', () => {
-    const warningsOf = (step: readonly number[], loss: number): string => {
-      const file = keepOfInspectorLog(logOf({ step, nSteps: 60, nRanks: 8, loss }, [0]));
-      return String(fromNcclInspector.check?.({ file, forward: 0, backward: 0 }).map(({ message }) => message));
+  describe('with equal parts between two losses', () => {
+    const layers = [3e6, 1e6, 3e6, 1e6, 3e6, 1e6];
+    const trainingOf = (step: readonly number[], loss: number): string =>
+      logOf({ step, nSteps: 60, nRanks: 8, loss }, [0]);
+    const withoutFirstStep = (log: string): string => log.slice(log.indexOf('\n') + 1);
+    const read = (log: string): { step: readonly number[]; warnings: string } => {
+      const file = keepOfInspectorLog(log);
+      const findings = fromNcclInspector.check?.({ file, forward: 0, backward: 0 }) ?? [];
+      return { step: readInspectedTraining(file).step, warnings: findings.map(({ message }) => message).join() };
     };
-    assert.match(warningsOf([3e6, 1e6], 3), /are read as 3 steps; if they are equal layers/);
-    assert.equal(warningsOf([3e6, 1e6], 1), '');
-    assert.equal(warningsOf([1e6, 26e6, 27e6, 28e6, 9e6], 3), '');
+
+    it('tells layers from steps by the first step', () => {
+      assert.deepEqual(read(trainingOf(layers, 1)), { step: [...layers, 4], warnings: '' });
+      assert.deepEqual(read(trainingOf([3e6, 1e6], 3)), { step: [3e6, 1e6], warnings: '' });
+    });
+
+    it('takes them for layers without the first step, and says so', () => {
+      const { step, warnings } = read(withoutFirstStep(trainingOf(layers, 1)));
+      assert.deepEqual(step, [...layers, 4]);
+      assert.match(warnings, /if they are 3 steps, the workload is 3 times too large/);
+    });
+
+    it('takes them for steps if they have more messages than a layer', () => {
+      const step = [1e6, 26e6, 27e6, 28e6, 9e6];
+      assert.deepEqual(read(withoutFirstStep(trainingOf(step, 3))), { step, warnings: '' });
+    });
   });
 
   it('names the repeated collectives that its step omits', () => {
