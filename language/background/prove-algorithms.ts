@@ -17,6 +17,7 @@ import { partOf } from '../../runtime/collectives/schedule/collective-schedule.t
 import { describeGroups, inAllGroups } from '../../runtime/collectives/schedule/in-groups.ts';
 import { faultAs, firstTransfer, verifiedAs } from '../../runtime/collectives/schedule/own-collective.ts';
 import { irregularStructure } from '../../runtime/networks/arrange/irregular-structure.ts';
+import { unfitListedGroups } from '../../runtime/networks/jobs/listed-groups.ts';
 import { placedNetwork } from '../../runtime/networks/jobs/placed-network.ts';
 import * as ast from '../generated/ast.ts';
 import { contentKey } from '../queries/keys.ts';
@@ -108,8 +109,8 @@ function* proveOnAnyNodes(
   catalog: Catalog,
 ): Generator<void, Finding | undefined, void> {
   const whole = pair.ranks && smallNetwork(pair.topology, catalog);
+  if (pair.ranks && (!whole || unfitListedGroups([pair.ranks], whole.shape))) return undefined;
   const ofGroup = whole && pair.ranks && placedNetwork(whole, pair.ranks);
-  if (pair.ranks && !ofGroup) return undefined;
   const found = yield* prove(pair, catalog, ofGroup);
   if (found?.code === REDUNDANT_COPY_CODE) return found;
   const network = found && pair.algorithm.body && (ofGroup ?? smallNetwork(pair.topology, catalog));

@@ -32,7 +32,7 @@ export function judge(pairs: readonly Pair[]): readonly JudgedRow[] {
     const goal = medianOf((now) => now.goal);
     const peers = Object.keys(first.peers ?? {}).map((peer) => [peer, medianOf((now) => now.peers?.[peer])]);
     const earlier = medianOf((_, before) => before?.value);
-    const ratio = medianOf((now, before) => before && now.value / before.value) ?? 1;
+    const ratio = medianOf((now, before) => before && (now.value === before.value ? 1 : now.value / before.value)) ?? 1;
     const isSlower = earlier !== undefined && ratio > NOISE && value - earlier > (RESOLUTION[first.unit] ?? 0);
     return {
       ...first,

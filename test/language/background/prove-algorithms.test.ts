@@ -34,6 +34,14 @@ describe('a written algorithm', () => {
       ),
     ));
 
+  it('is not verified in groups that the network lacks', () =>
+    expectIssues(`
+      topology pod = torus(4, 4, bandwidth: 25 GB/s)
+      experiment unknown { allreduce 1 MB on pod across [[16, 17]] using ring }
+                                                        ^^^^^^^^^^ value/range the network has the ranks 0 to 15
+      experiment twice { allreduce 1 MB on pod across [[1, 1]] using ring }
+                                                      ^^^^^^^^ value/range found rank 1 twice`));
+
   it('has its requirements checked in a training', () =>
     expectIssues(`
       algorithm pairs {
