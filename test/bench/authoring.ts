@@ -12,7 +12,7 @@ import { report } from './rows.ts';
 
 const { values } = parseArgs({
   options: {
-    seed: { type: 'string', default: '2027' },
+    seed: { type: 'string', default: '2028' },
     texts: { type: 'string', multiple: true, default: FOLDERS },
     cases: { type: 'boolean' },
   },

@@ -26,7 +26,8 @@ export function rankValues(offers: readonly Offer[], node: ast.NameReference, ca
   const distances = distancesOfNames(node);
   const listed = listedBeside(node);
   const isTraining = AstUtils.getContainerOfType(node, ast.isExperiment)?.statements.some(ast.isTrain);
-  const usualFunctions = bodyAround(node)?.category === 'problem' ? USUAL_IN_PROBLEMS : USUAL_FUNCTIONS;
+  const body = bodyAround(node);
+  const usualFunctions = body?.category === 'problem' ? USUAL_IN_PROBLEMS : USUAL_FUNCTIONS;
   return offers.map((offer) => {
     const { label, type, kind } = offer;
     const distance = distances.get(label);
@@ -39,6 +40,9 @@ export function rankValues(offers: readonly Offer[], node: ast.NameReference, ca
       const place = USUAL_METRICS.indexOf(label);
       return { ...offer, order: place >= 0 ? place : USUAL_METRICS.length + (offer.order ?? 0) };
     }
+    // Few bodies read a predefined list such as `dims`.
+    if (body && kind === CompletionItemKind.Constant && type?.is === 'list' && distance === undefined)
+      return { ...offer, rank: RANK.function };
     if (offer.rank !== RANK.function) return offer;
     if (usual >= 0) return { ...offer, rank: RANK.usualFunction, order: usual };
     return distance === undefined ? offer : { ...offer, rank: RANK.usualFunction };

@@ -19,10 +19,12 @@ import { functionParamAt } from '../../semantics/functions/signatures.ts';
 import { isCallable } from '../../semantics/methods/called-value.ts';
 import { methodAround } from '../../semantics/methods/method-around.ts';
 import { referredName } from '../../semantics/names/referred-name.ts';
+import { resolveName } from '../../semantics/names/resolve.ts';
 import { localsOf } from '../../semantics/names/scope-provider.ts';
 import { visibleDeclarations } from '../../semantics/names/visible-declarations.ts';
 import { metricsAt } from '../../semantics/operations/metrics-of.ts';
 import { fits, type Type } from '../../semantics/types.ts';
+import { nodesIn } from '../../syntax/walk-tree.ts';
 import { givenOffer, isLinkEnd, localFitsPlace, localOffer } from './body-offers.ts';
 import { kindsThatFit } from './kinds-that-fit.ts';
 import { linkClassOffers } from './link-class-offers.ts';
@@ -51,7 +53,9 @@ export function valueOffers(node: ast.NameReference, expected: Expectation | und
   const axes = axesOf(AstUtils.getContainerOfType(node, ast.isExperiment));
   if (expected?.axisName) return [...axes.map((axis) => axisOffer(axis, catalog)), ...stepOffers(node)];
   if (ast.isAxisArgument(parent) && parent.axis) return gridOffers(parent.axis.$refText, axes);
-  const locals = readableLocals(node).filter((local) => !isLocal(local) || localFitsPlace(local, node));
+  const locals = readableLocals(node).filter((local) =>
+    isLocal(local) ? localFitsPlace(local, node) : hasMetrics(node) || !readsMetric(local, catalog),
+  );
   if (isLinkEnd(node)) return locals.filter(isLocal).map(localOffer);
   const type = param && !expected ? typeOfFunctionParam(param) : expected?.type;
   const offers = [
@@ -111,16 +115,22 @@ function constantOffers(node: ast.NameReference, wanted: Type | undefined, catal
     });
 }
 
+/** Metrics are known in results and in the condition after `until`. */
+const hasMetrics = (node: ast.NameReference): boolean =>
+  placeOf(node) === 'result' || AstUtils.hasContainerOfType(node, (one) => one.$containerProperty === 'until');
+
+const readsMetric = (named: ast.Named, catalog: Catalog): boolean =>
+  ast.isLetDeclaration(named) &&
+  nodesIn(named).some((one) => ast.isNameReference(one) && resolveName(one, catalog)?.is === 'metric');
+
 /** Metrics, predefined names and functions. */
 function formulaOffers(node: ast.NameReference, catalog: Catalog): Offer[] {
   const part = AstUtils.getContainerOfType(node, ast.isForEach)?.part;
   const names = givenNamesAt(node).filter(
     ({ word }) => !word?.within || word.within === part || methodAround(node) === 'fn',
   );
-  const isResult = placeOf(node) === 'result';
-  const isStopCondition = AstUtils.hasContainerOfType(node, (one) => one.$containerProperty === 'until');
   return [
-    ...(isResult || isStopCondition ? metricsAt(node, catalog).map(metricOffer) : []),
+    ...(hasMetrics(node) ? metricsAt(node, catalog).map(metricOffer) : []),
     ...visibleDeclarations(node).filter(ast.isFnDeclaration).map(fnOffer),
     ...names.map((name, order) => ({ ...givenOffer(name), order: name.word ? undefined : order })),
     ...functionsAt(node, catalog).map(functionOffer),

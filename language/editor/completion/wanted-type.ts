@@ -91,20 +91,27 @@ export function likelyType(node: AstNode | undefined, catalog: Catalog, depth = 
   if (ast.isParameter(node)) return typeOfName(node.type);
   if (ast.isState(node)) return node.type ? typeOfName(node.type) : VECTOR;
   if (ast.isLetDeclaration(node)) return of(node.value);
-  if (ast.isBinding(node)) return node.$container.values?.operator ? PURE_NUMBER : UNKNOWN;
+  if (ast.isBinding(node)) {
+    const { names, values } = node.$container;
+    if (values?.operator) return PURE_NUMBER;
+    return names.length === 1 ? itemOf(of(values?.start)) : UNKNOWN;
+  }
   if (ast.isGroup(node) && node.items.length === 1) return of(node.items[0]);
   if (ast.isConditional(node)) return of(node.whenTrue);
   if (ast.isCall(node)) {
     const overload = resolveCall(node, catalog);
     if (overload?.is === 'primitive' && overload.record.gives === 'same') return of(node.args[0]?.value);
+    const callee = ast.isNameReference(node.callee) ? resolveName(node.callee, catalog) : undefined;
+    if (callee?.is === 'kind') return kindType(callee.descriptor.category);
     return overload ? resultTypeOf(overload) : UNKNOWN;
   }
   if (ast.isAxis(node)) return expectedOfAxis(node, catalog)?.type ?? UNKNOWN;
-  if (ast.isIndex(node) && node.axes[0]?.axis) return of(node.target);
+  if (ast.isIndex(node)) return node.axes[0]?.axis ? of(node.target) : node.axes.reduce(itemOf, of(node.target));
   if (ast.isArithmetic(node)) {
     const left = of(node.left);
     const right = of(node.right);
     if (left.is === 'vector' || right.is === 'vector') return VECTOR;
+    if (left.is === 'list') return left;
     if (left.is !== 'number' || right.is !== 'number') return UNKNOWN;
     if (['+', '-'].includes(node.operator) || fits(right, PURE_NUMBER)) return left;
     return node.operator === '/' && fits(left, right) ? PURE_NUMBER : UNKNOWN;
@@ -116,5 +123,8 @@ export function likelyType(node: AstNode | undefined, catalog: Catalog, depth = 
   if (!ast.isNameReference(node)) return UNKNOWN;
   const meaning = resolveName(node, catalog);
   if (meaning?.is === 'metric') return numberOf(dimensionOfUnit(meaning.metric.unit));
+  if (meaning?.is === 'kind') return kindType(meaning.descriptor.category);
   return meaning?.is === 'given' ? meaning.given.type : of(node.target?.ref);
 }
+
+const itemOf = (type: Type): Type => (type.is === 'list' ? type.item : UNKNOWN);

@@ -51,6 +51,12 @@ describe('the order of completion', () => {
     assert.equal((await itemsAt(`${line}\n  vary | = [1 MB]`))[0].textEdit?.newText, 'size');
   });
 
+  it('has no column that reads results in the line that produces them', async () => {
+    const columns = 'let twice = 2 * size\n  let delay = 2 * time\n  vary size = [1 MB]';
+    const labels = await labelsAt(`allreduce | on ring(4, bandwidth: 1 GB/s) using ring\n  ${columns}`);
+    assert.ok(labels.includes('twice') && !labels.includes('delay'));
+  });
+
   it('has parameters by subject', async () => {
     const items = await itemsAt('pretrain llama3_8b with parallel(batch: 8, |) on h100(1)');
     const parameters = items.filter(({ textEdit }) => textEdit?.newText.endsWith(': $0'));
