@@ -117,9 +117,11 @@ function createPathSearch(network: Network): Router {
 const shortestTrees = new WeakMap<Int32Array, WeakMap<Float64Array | Int32Array, Int32Array[]>>();
 
 /** Algorithms that are compared on the same network share its trees. Speeds only matter on an uneven network. */
-function storedTrees({ shape, to, bandwidth, rated = bandwidth }: Network): Int32Array[] {
+function storedTrees(network: Network): Int32Array[] {
+  const { shape, to } = network;
   const bySpeeds = shortestTrees.get(to) ?? new WeakMap<Float64Array | Int32Array, Int32Array[]>();
-  const key = shape.uneven ? rated : to;
+  // A schedule that has read the speeds is not reused for other speeds.
+  const key = shape.uneven ? (network.rated ?? network.bandwidth) : to;
   const trees = bySpeeds.get(key) ?? [];
   shortestTrees.set(to, bySpeeds.set(key, trees));
   return trees;

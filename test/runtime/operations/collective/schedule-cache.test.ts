@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Network } from '../../../../runtime/api/network.ts';
+import { createRouter } from '../../../../runtime/networks/routing/routing.ts';
 import { createScheduleCache } from '../../../../runtime/operations/collective/schedule-cache.ts';
 import { buildTopology } from '../../collectives/schedule/built.ts';
 
@@ -16,6 +17,13 @@ describe('the cache of schedules that do not depend on speeds', () => {
     assert.notEqual(made.get('b', torus(3, 2e9), make), first);
     assert.notEqual(made.get('a', torus(4, 2e9), make), first);
     assert.equal(nMade, 3);
+  });
+
+  it('builds once if the schedule takes shortest paths', () => {
+    const made = createScheduleCache<Int32Array>(() => true);
+    const star = (bandwidth: number): Network => buildTopology('switched', { nodes: 4, bandwidth, latency: 1e-7 });
+    const make = (network: Network): Int32Array => createRouter(network)(0, 3);
+    assert.equal(made.get('a', star(1e9), make), made.get('a', star(2e9), make));
   });
 
   it('builds for each of them if the schedule has read a speed, also later', () => {
