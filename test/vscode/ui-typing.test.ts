@@ -129,8 +129,8 @@ describe('typing with completion', () => {
     const { keyboard } = scenario.page;
     for (const line of lines) {
       await typeLine(line);
-      // A busy editor does not always close a bracket, so its brace is removed, and typed later.
-      if (line.endsWith('{')) await keyboard.press('Delete');
+      // A busy editor does not always close a bracket, so its own one is removed, and typed later.
+      if (/[{[]$/.test(line)) await keyboard.press('Delete');
       if (line.endsWith('with method')) await scenario.workbench.shoot('typing-new-axis');
       await keyboard.press('Enter');
     }
