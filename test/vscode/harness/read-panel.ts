@@ -13,7 +13,8 @@ export interface PlotState {
 export function readPlots(nodes: Element[]): PlotState[] {
   return (nodes as HTMLCanvasElement[]).map((canvas) => {
     const { width, height } = canvas;
-    const { data } = canvas.getContext('2d')!.getImageData(0, 0, width, height);
+    // Before its layout, a canvas has no width, and so no coloured pixel.
+    const { data } = canvas.getContext('2d')!.getImageData(0, 0, width || 1, height || 1);
     const coloured = new Uint8Array(width * height);
     let [nColoured, checksum] = [0, 0];
     for (let i = 0; i < coloured.length; i++) {
