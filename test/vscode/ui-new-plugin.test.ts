@@ -82,7 +82,7 @@ experiment study "On a wheel" {
     await openInExplorer('study.syncline');
     await lens('Run (3 points)').click();
     await panel().locator('.badge[data-state=done]').waitFor();
-    await panel().locator('canvas').first().waitFor();
+    await panel().locator('canvas:not(.swatch)').first().waitFor();
     await workbench.shoot('plugin-3-chart');
   });
 
