@@ -15,8 +15,6 @@ const MIN_BUCKET = 1e6;
 export const MIN_REPETITIONS = 3;
 /** A longer period is preferred if it has at most this part of the mismatches. */
 const BETTER = 0.25;
-/** A layer has at most this many buckets. */
-const MAX_LAYER_BUCKETS = 4;
 
 export interface RepeatingPart {
   /** Message sizes of one repetition; empty if the sequence does not repeat. */
@@ -40,12 +38,26 @@ export function repeatingPart(sequence: readonly number[]): RepeatingPart {
   const gradients = items.filter(isGradient);
   const period = periodOf(gradients) ?? 1;
   const isStep = period === 1 || (hasAllBuckets(part, gradients) && part.filter(isGradient).length <= period);
-  if (isStep) return { step: part };
+  if (isStep) return { step: allLayers(sequence, part) ?? part };
   return layersOrSteps(sequence, part, partOf(sequence.filter(isGradient), period));
 }
 
 /**
- * A few `buckets` that repeat between two metrics are equal layers, or the steps of a small model whose metrics are
+ * Among many equal layers, a metric is one of the tolerated mismatches, so that one `layer` is the period. The messages
+ * between the last two metrics are the step if DDP's first step reduces their bytes at once.
+ */
+function allLayers(sequence: readonly number[], layer: readonly number[]): readonly number[] | undefined {
+  const end = sequence.findLastIndex((size, i) => size < MIN_GRADIENT && sequence[i - 1] >= MIN_GRADIENT);
+  const start = sequence.findLastIndex((size, i) => size < MIN_GRADIENT && i < end);
+  const layers = start < 0 ? [] : sequence.slice(start + 1, end);
+  const isRepetition = layers.length > layer.length && layers.every((size) => layer.includes(size));
+  return isRepetition && sequence.includes(bytesOf(layers)) ? layers : undefined;
+}
+
+const bytesOf = (sizes: readonly number[]): number => sizes.reduce((sum, size) => sum + size, 0);
+
+/**
+ * `buckets` that repeat between two metrics are equal layers, or the steps of a model whose metrics are
  * reduced every few steps. Only DDP's first step tells which, because it reduces the whole gradient in one message.
  */
 function layersOrSteps(
@@ -54,9 +66,8 @@ function layersOrSteps(
   buckets: readonly number[],
 ): RepeatingPart {
   const nEqualParts = betweenMetrics.filter((size) => buckets.includes(size)).length / buckets.length;
-  if (buckets.length > MAX_LAYER_BUCKETS || !Number.isInteger(nEqualParts) || nEqualParts <= 1)
-    return { step: buckets };
-  const bytes = buckets.reduce((sum, size) => sum + size, 0);
+  if (!Number.isInteger(nEqualParts) || nEqualParts <= 1) return { step: buckets };
+  const bytes = bytesOf(buckets);
   if (sequence.includes(bytes)) return { step: buckets };
   return sequence.includes(nEqualParts * bytes) ? { step: betweenMetrics } : { step: betweenMetrics, nEqualParts };
 }

@@ -19,9 +19,9 @@ proportion to their bytes.
 collectives that repeat, as with sharded parameters. A log without all-reduces is an error, and so is a log without repeated steps.
 
 **Steps** are found from the sizes alone. A step is the shortest repetition that has every recurring message of 1 MB or more, so compare
-\`gradientSize\` with your model. If all messages have the same size, each counts as a step. Up to four messages that repeat between two small ones
-can be equal layers, or steps whose loss is seldom reduced. DDP's first step decides, because it reduces the whole gradient at once. If the log lacks it,
-they count as layers, with a warning.
+\`gradientSize\` with your model. If all messages have the same size, each counts as a step. Messages that repeat between two small ones
+can be equal layers, or steps whose loss is seldom reduced. DDP's first step decides, because it reduces the whole gradient at once. If the log lacks such a
+message, as with \`find_unused_parameters\`, they count as layers, with a warning.
 
 **Validated** by sizes and order for a log with known steps and other messages between them.`,
   cites: [
@@ -91,7 +91,7 @@ const equalPartsFinding = (count: number): Finding => ({
   code: 'workload/equal-parts',
   severity: 'warning',
   message: `the same all-reduces occur ${count} times between two small ones, and are read as equal layers of one step; if they are ${count} steps, the workload is ${count} times too large`,
-  hint: 'if they are steps, log the training from its start, or use `fromProfile`, whose traces mark their steps',
+  hint: 'if they are steps, log a run that reduces its loss in every step or in none, or use `fromProfile`, whose traces mark their steps',
   param: 'file',
 });
 

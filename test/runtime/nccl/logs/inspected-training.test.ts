@@ -107,9 +107,15 @@ describe('training seen by NCCL Inspector', () => {
       assert.match(warnings, /if they are 3 steps, the workload is 3 times too large/);
     });
 
-    it('takes them for steps if they have more messages than a layer', () => {
-      const step = [1e6, 26e6, 27e6, 28e6, 9e6];
-      assert.deepEqual(read(withoutFirstStep(trainingOf(step, 3))), { step, warnings: '' });
+    it('finds all layers, also with many buckets in each, or many layers', () => {
+      for (const [layer, count] of [
+        [[67e6, 68e6, 69e6, 70e6, 180e6, 181e6, 182e6], 4],
+        [[17e6, 33e6], 24],
+      ] as const) {
+        const step = Array.from({ length: count }, () => layer).flat();
+        const found = read(trainingOf(step, 1));
+        assert.deepEqual({ ...found, step: found.step.filter((size) => size > 4) }, { step, warnings: '' });
+      }
     });
   });
 
