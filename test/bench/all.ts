@@ -75,7 +75,6 @@ const FIGURES = [
   'linear-problems.ts',
   'data-files.ts',
   'torch-model.ts',
-  'torch-processes.ts',
   'device-vectors.ts',
   'server-start.ts',
   'open-file.ts',
