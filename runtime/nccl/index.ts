@@ -1,6 +1,6 @@
 /** `syncline/plugin/nccl`: the logs and constants of NCCL. */
 
-export { MOST_RANKS_SEARCHED } from '../collectives/packing/pack-rings.ts';
+export { MAX_RANKS_SEARCHED } from '../collectives/packing/pack-rings.ts';
 export { linkPlaces } from '../networks/jobs/link-places.ts';
 export { benchmarkCommand, debugCommand } from './advice/commands.ts';
 export { accessControlAdvice, cardsCommand, passingAdvice, vendorTools } from './advice/tools.ts';

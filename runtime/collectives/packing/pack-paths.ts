@@ -15,8 +15,8 @@ export interface PairPaths {
 }
 
 /** The search takes up to a second on this many ranks and links. */
-export const MOST_RANKS_OF_PATHS = 32;
-export const MOST_LINKS_OF_PATHS = 512;
+export const MAX_RANKS_OF_PATHS = 32;
+export const MAX_LINKS_OF_PATHS = 512;
 /** Paths of single units that the search finds in each pass. */
 const MAX_UNITS = 6000;
 

@@ -12,7 +12,7 @@ export interface PackedRing {
 }
 
 /** The search for rings on any cables takes up to a second on this many ranks. */
-export const MOST_RANKS_SEARCHED = 32;
+export const MAX_RANKS_SEARCHED = 32;
 /** Partial rings that one search looks at. On eight ranks, that is nearly always all that can win. */
 const MAX_TRIED = 1000;
 /** On more ranks, fewer rings are tried, because each takes milliseconds. */

@@ -13,7 +13,7 @@ import { cheapestHops } from './cheapest-hops.ts';
 import { cheapestTree } from './cheapest-tree.ts';
 
 /** The search takes up to a second on this many ranks. */
-export const MOST_RANKS_OF_ROOTED = 32;
+export const MAX_RANKS_OF_ROOTED = 32;
 const MAX_LINKS = 512;
 /** The pipeline has enough pieces if filling it takes this share of the time. */
 const FILLING = 0.02;
@@ -36,7 +36,7 @@ const cachedSearch = cacheRecent(search);
 
 function packed(network: Network, direction: Direction): Packed | undefined {
   const { nRanks, nLinks } = network.shape;
-  return nRanks < 2 || nRanks > MOST_RANKS_OF_ROOTED || nLinks > MAX_LINKS
+  return nRanks < 2 || nRanks > MAX_RANKS_OF_ROOTED || nLinks > MAX_LINKS
     ? undefined
     : cachedSearch(network, direction);
 }

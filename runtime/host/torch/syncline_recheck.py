@@ -22,7 +22,7 @@ from syncline_model import UserModel
 from syncline_sampling import Batches, measured_samples
 
 # The samples of one evaluation, whatever the budget is.
-FEWEST_RECHECKED, MOST_RECHECKED = 64, 1000
+MIN_RECHECKED, MAX_RECHECKED = 64, 1000
 # A difference counts from this many standard errors. Losses have heavy tails, and few batches estimate the error.
 STANDARD_ERRORS = 5
 # The number of batches that an evaluation needs for an estimate of its error.
@@ -102,10 +102,10 @@ class Recheck:
         # The comparison of batch sizes loads its samples only once.
         loadable = (affordable, affordable) if is_in_memory else (budget // 5, 3 * budget // 5)
         self.count, self.n_rebatched = (
-            min(max(min(n, affordable), FEWEST_RECHECKED), MOST_RECHECKED) for n in loadable
+            min(max(min(n, affordable), MIN_RECHECKED), MAX_RECHECKED) for n in loadable
         )
         # A stream must be read up to its cut anyway.
-        self.n_streamed = min(max(affordable, FEWEST_RECHECKED), MOST_RECHECKED // 2)
+        self.n_streamed = min(max(affordable, MIN_RECHECKED), MAX_RECHECKED // 2)
         self.random = random.Random(0)
 
     def findings(self, has_validation: bool = False) -> list[tuple[str, str]]:

@@ -4,7 +4,7 @@ import type { Finding } from '../../api/issue.ts';
 import type { NetworkShape } from '../../api/network.ts';
 import {
   chunksOfPackedTrees,
-  MOST_RANKS_OF_ROOTED,
+  MAX_RANKS_OF_ROOTED,
   packedAllReduce,
   packedHalves,
   packedRooted,
@@ -42,7 +42,7 @@ cables between groups over p - 1. The trees are packed exactly, by matroid parti
 cables. Of all numbers of shares up to \`shares\`, the smallest is taken whose trees come within half a percent of the best: 16 trees in 9 shares on an
 8 x 8 mesh, 2 in 1 on a 2D torus, 3 in 1 on a 3D torus.
 
-**For a broadcast or a reduce on up to ${MOST_RANKS_OF_ROOTED} ranks**, all trees have one root, and may use different links in the two directions of a cable. Each tree has the lowest total cost, where the cost of a link rises with its load. Without switches, such trees reach the narrowest cut between the root and another rank.
+**For a broadcast or a reduce on up to ${MAX_RANKS_OF_ROOTED} ranks**, all trees have one root, and may use different links in the two directions of a cable. Each tree has the lowest total cost, where the cost of a link rises with its load. Without switches, such trees reach the narrowest cut between the root and another rank.
 
 **Cost** \`S / R (1 + f / c) + 2 h L\` with the rate R of all trees, the latency L, the height h of the tallest tree and f the chunks that it takes to
 fill the pipeline, about h. On a direct network of equal links, R is \`links B / (2 (n - 1))\` where the bandwidth bound allows it.

@@ -6,7 +6,7 @@ import { unusedIf } from '../../api/usage.ts';
 import {
   createAcceleratedGossip,
   createEdgeClock,
-  MOST_NODES_DECOMPOSED,
+  MAX_NODES_DECOMPOSED,
   startRows,
   withLoop,
 } from '../../training/index.ts';
@@ -38,7 +38,7 @@ step, which is one activation, costs the same on every network.
 **Compared with plain gossip**, whose rate is r = lambda2 / 2, the rate is \`sqrt(r / R)\`. On a uniform ring of n workers, it is about
 \`sqrt(2) pi / n^2\` instead of \`2 pi^2 / n^3\`; on a complete graph, both are \`1 / (n - 1)\`. Measured rates are at least as high.
 
-**Needs** lambda2 and R of the whole network. They are computed for up to ${MOST_NODES_DECOMPOSED} workers; for larger networks, set \`connectivity\` and
+**Needs** lambda2 and R of the whole network. They are computed for up to ${MAX_NODES_DECOMPOSED} workers; for larger networks, set \`connectivity\` and
 \`resistance\`. A lower bound for lambda2 and an upper bound for R keep the guarantee, at a lower rate. R is \`n - 1\` if all edges are
 equivalent (ring, torus, complete graph), and never more than the largest 1 / P_e.
 
@@ -178,11 +178,11 @@ function checkConstants({ connectivity, resistance }: Constants, { shape, graph 
     const message = `no network of ${n} workers has a largest \`resistance\` below ${n - 1}, found ${resistance}`;
     return [{ code, message, hint: 'give an upper bound, or omit it', param: 'resistance' }];
   }
-  if (n <= MOST_NODES_DECOMPOSED || (connectivity > 0 && resistance > 0)) return [];
+  if (n <= MAX_NODES_DECOMPOSED || (connectivity > 0 && resistance > 0)) return [];
   return [
     {
       code,
-      message: `the constants of a network are computed for up to ${MOST_NODES_DECOMPOSED} workers, found ${n}: expected \`connectivity\` and \`resistance\``,
+      message: `the constants of a network are computed for up to ${MAX_NODES_DECOMPOSED} workers, found ${n}: expected \`connectivity\` and \`resistance\``,
       hint: `give bounds for them: \`resistance: ${n - 1}\` is exact if all edges are equivalent`,
       param: connectivity > 0 ? 'resistance' : 'connectivity',
     },

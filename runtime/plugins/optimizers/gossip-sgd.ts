@@ -17,10 +17,10 @@ import {
   LOCAL_RULE_PARAM,
   localSteps,
   localUsage,
+  MAX_NODES_DECOMPOSED,
   MIXING_METRICS,
   MIXING_PARAMS,
   type MixingValues,
-  MOST_NODES_DECOMPOSED,
   mixingFigures,
   mixingOn,
   prefixState,
@@ -281,7 +281,7 @@ function checkMixFirst(
 ): readonly Finding[] {
   const { graph } = around;
   const mode = fastestMode(problem);
-  if (mode === null || !hasExactGradients(around) || !graph || graph.isOneWay || graph.nNodes > MOST_NODES_DECOMPOSED)
+  if (mode === null || !hasExactGradients(around) || !graph || graph.isOneWay || graph.nNodes > MAX_NODES_DECOMPOSED)
     return [];
   const bound = (1 + smallestEigenvalueOn(graph, values)) / mode;
   return checkStep(lr, bound, '(1 + the smallest eigenvalue of the averaging matrix) / a', mode);

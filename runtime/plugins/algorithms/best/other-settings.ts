@@ -1,7 +1,7 @@
 /** The arguments with which `best` tries an algorithm beside its defaults. Each setting changes one parameter. */
 import type { AlgorithmDescriptor } from '../../../api/descriptor.ts';
 import type { Network, NetworkShape } from '../../../api/network.ts';
-import { isChannelCountTried, MOST_CHANNELS, mostChannels } from '../../../collectives/index.ts';
+import { isChannelCountTried, MAX_CHANNELS, mostChannels } from '../../../collectives/index.ts';
 import { countPlanes } from '../../../networks/index.ts';
 import { treePacking } from '../tree-packing.ts';
 
@@ -39,7 +39,7 @@ export function withAllChannels(kind: AlgorithmDescriptor, shape: NetworkShape):
 function channelSettings(network: Network): readonly Setting[] {
   const [nNics, nPlanes] = [mostChannels(network.shape), countPlanes(network)];
   return [...new Set([nNics, nPlanes, nNics * nPlanes])]
-    .filter((channels) => channels > 1 && channels <= MOST_CHANNELS && isChannelCountTried(network.shape, channels))
+    .filter((channels) => channels > 1 && channels <= MAX_CHANNELS && isChannelCountTried(network.shape, channels))
     .map((channels) => ({ channels }));
 }
 

@@ -1,6 +1,6 @@
 /** The reference page of `nccl`. Its values come from the constants of the model. */
 import {
-  MOST_RANKS_SEARCHED,
+  MAX_RANKS_SEARCHED,
   NCCL_CONSTANTS,
   type NcclProtocol,
   PAYLOAD,
@@ -62,7 +62,7 @@ Elsewhere, nodes are detected from the links, and the result says how, unless th
 
 A listed NIC counts as a part of its cable. If a network lists several NVSwitches per server, \`nccl\` also tries a channel for each NIC and NVSwitch.
 
-**Rings** On up to ${MOST_RANKS_SEARCHED} ranks, rings are searched on any cables, such as the NVLinks of a DGX-1; on up to ${MAX_RANKS_REPEATED}, the
+**Rings** On up to ${MAX_RANKS_SEARCHED} ranks, rings are searched on any cables, such as the NVLinks of a DGX-1; on up to ${MAX_RANKS_REPEATED}, the
 rings of one node are repeated in all nodes. As in NCCL, bandwidths choose the rings, so on irregular networks a faster cable can lead to a longer
 ring, and a tenth more time for small messages. With two or more \`channels\` on direct cables, the search is limited to that many rings, and a limit that costs no
 bandwidth changes nothing, also on a full mesh. On tori, meshes and rails, explicit channels take the rings that \`ring\` describes.

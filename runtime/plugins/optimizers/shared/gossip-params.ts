@@ -13,8 +13,8 @@ import {
   checkPerEdge,
   effectiveResistances,
   laplacian,
+  MAX_NODES_DECOMPOSED,
   MIXING_METRICS,
-  MOST_NODES_DECOMPOSED,
   type PerEdge,
   perEdgeParam,
   symmetricEigenvalues,
@@ -86,7 +86,7 @@ export interface NetworkMetrics {
 
 /** `null` for networks that are too large for the decomposition, and for those without edges. */
 export const networkMetrics = cacheByGraph((graph, values: EdgeClockValues): NetworkMetrics | null => {
-  if (graph.nNodes > MOST_NODES_DECOMPOSED || graph.nEdges === 0) return null;
+  if (graph.nNodes > MAX_NODES_DECOMPOSED || graph.nEdges === 0) return null;
   const shares = sharesOn(graph, values);
   const rate = (e: number) => shares[e];
   const resistances = effectiveResistances(graph, rate);

@@ -9,8 +9,8 @@ import { cacheByGraph } from './cache-by-graph.ts';
 import {
   givenMixing,
   lowerBoundOfRate,
+  MAX_NODES_DECOMPOSED,
   type Mixing,
-  MOST_NODES_DECOMPOSED,
   maxDegreeMixing,
   metropolisMixing,
   mixingRate,
@@ -73,7 +73,7 @@ const rateOn = cacheByGraph((graph, values: MixingValues) => mixingRate(mixingOn
 
 /** Values of `MIXING_METRICS`. */
 export function mixingFigures(graph: Graph | null, { weights, edgeWeights, consensusStep }: MixingValues): Metrics {
-  if (!graph || graph.nNodes > MOST_NODES_DECOMPOSED) return { mixingRate: null, spectralGap: null };
+  if (!graph || graph.nNodes > MAX_NODES_DECOMPOSED) return { mixingRate: null, spectralGap: null };
   const rate = rateOn(graph, { weights, edgeWeights, consensusStep });
   return { mixingRate: rate, spectralGap: 1 - rate };
 }
