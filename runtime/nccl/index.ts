@@ -3,7 +3,7 @@
 export { MAX_RANKS_SEARCHED } from '../collectives/packing/pack-rings.ts';
 export { linkPlaces } from '../networks/jobs/link-places.ts';
 export { benchmarkCommand, debugCommand } from './advice/commands.ts';
-export { accessControlAdvice, cardsCommand, passingAdvice, vendorTools } from './advice/tools.ts';
+export { accessControlAdvice, nicsCommand, passingAdvice, vendorTools } from './advice/tools.ts';
 export { collapseIn, dipIn, setbacksIn } from './diagnosis/shapes.ts';
 export { isSpark } from './facts/gpu-facts.ts';
 export { rdmaOffBy } from './facts/network-facts.ts';

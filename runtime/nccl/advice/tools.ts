@@ -65,7 +65,7 @@ export const vendorTools = ({ vendor }: LogFacts): VendorTools =>
   vendor === 'amd' ? AMD : vendor === 'intel' ? INTEL : NVIDIA;
 
 /** The command in backticks that lists the NICs of a host. */
-export const cardsCommand = ({ network }: LogFacts): string =>
+export const nicsCommand = ({ network }: LogFacts): string =>
   network?.value === 'efa' ? '`fi_info -p efa`' : network?.value === 'throughHost' ? '`ip -br address`' : '`ibstat`';
 
 /** A virtual machine needs ACS, so its NICs must translate addresses themselves. */

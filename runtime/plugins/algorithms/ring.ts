@@ -5,7 +5,7 @@ import {
   channelsParam,
   emitRingPlaces,
   emitRingStep,
-  idleCards,
+  idleNics,
   isRankOrder,
   nextByNumber,
   RING_ORDER_PARAM,
@@ -84,7 +84,7 @@ the same within 0.11 % (8 and 64 ranks, 1 MiB to 1 GiB). On k x k grids with eve
   searchesRings: ({ channels }) => channels > 1,
   keepsNumbers: ({ order }, collective) => order === 'rank' || collective === 'sendReceive',
   gathersForOthers: true,
-  advice: (shape, { channels }) => idleCards('ring', shape, channels),
+  advice: (shape, { channels }) => idleNics('ring', shape, channels),
   onCluster: (cluster, { channels }, message) => sendRun(cluster, message) ?? ringsPart(cluster, message, channels),
   lacks: (collective, { channels }) =>
     collective === 'allToAll' && channels > 1
