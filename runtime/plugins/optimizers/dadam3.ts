@@ -10,7 +10,7 @@ import {
   MIXING_METRICS,
   MIXING_PARAMS,
   mix,
-  mixingFigures,
+  mixingMetrics,
   mixingOn,
   rowViews,
   startRows,
@@ -163,7 +163,7 @@ optimizer optimisticAdam(lr: positive, beta1: fraction = 0, beta2: fraction = 0.
     exchanges: (secondMoment === 'shared' ? 3 : 2) * rounds,
     accepts: ['saddle', 'minimum'],
   }),
-  bounds: (_problem, values, { graph }) => mixingFigures(graph, values),
+  bounds: (_problem, values, { graph }) => mixingMetrics(graph, values),
   requires: (problem, values, { graph }) => [
     ...checkMixingOn(graph, values),
     ...checkMomentumOfGame(problem, values.beta1),

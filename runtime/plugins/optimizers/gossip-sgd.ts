@@ -21,7 +21,7 @@ import {
   MIXING_METRICS,
   MIXING_PARAMS,
   type MixingValues,
-  mixingFigures,
+  mixingMetrics,
   mixingOn,
   prefixState,
   rowViews,
@@ -208,7 +208,7 @@ optimizer neighbourSteps(lr: positive) {
   }),
   check: (values) => [...checkRule('lr', values.lr), ...checkMixing(values), ...checkPeers(values)],
   bounds: (_problem, values, { graph }) =>
-    values.peers === 'all' ? mixingFigures(graph, values) : peersMetrics(values.peers, graph),
+    values.peers === 'all' ? mixingMetrics(graph, values) : peersMetrics(values.peers, graph),
   requires(problem, { lr, order, peers, ...mixing }, around) {
     const ofWeights = checkMixingOn(around.graph, mixing);
     const isMixedFirst = typeof lr === 'number' && order === 'mixFirst' && peers === 'all' && ofWeights.length === 0;

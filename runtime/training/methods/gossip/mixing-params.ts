@@ -72,7 +72,7 @@ export function mixingOn(graph: Graph | null, { weights, edgeWeights, consensusS
 const rateOn = cacheByGraph((graph, values: MixingValues) => mixingRate(mixingOn(graph, values)));
 
 /** Values of `MIXING_METRICS`. */
-export function mixingFigures(graph: Graph | null, { weights, edgeWeights, consensusStep }: MixingValues): Metrics {
+export function mixingMetrics(graph: Graph | null, { weights, edgeWeights, consensusStep }: MixingValues): Metrics {
   if (!graph || graph.nNodes > MAX_NODES_DECOMPOSED) return { mixingRate: null, spectralGap: null };
   const rate = rateOn(graph, { weights, edgeWeights, consensusStep });
   return { mixingRate: rate, spectralGap: 1 - rate };
@@ -97,7 +97,7 @@ export function checkMixingOn(graph: Graph | null, values: MixingValues): readon
   // Without negative weights, no eigenvalue is below -1.
   const rank = mixing.own.findIndex((weight) => weight < -ROUNDING);
   if (rank === -1) return [];
-  const rate = mixingFigures(graph, values).mixingRate ?? lowerBoundOfRate(mixing);
+  const rate = mixingMetrics(graph, values).mixingRate ?? lowerBoundOfRate(mixing);
   if (rate <= 1 + ROUNDING) return [];
   return [
     {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { createGraph } from '../../../../../runtime/training/methods/gossip/graph-of.ts';
 import { mixingRate } from '../../../../../runtime/training/methods/gossip/mixing.ts';
-import { mixingFigures, mixingOn } from '../../../../../runtime/training/methods/gossip/mixing-params.ts';
+import { mixingMetrics, mixingOn } from '../../../../../runtime/training/methods/gossip/mixing-params.ts';
 
 describe('the cached mixing rate', () => {
   it('depends on the graph and the weights', () => {
@@ -16,7 +16,7 @@ describe('the cached mixing rate', () => {
     for (const consensusStep of [0, 0, 0.5, 0]) {
       const values = { weights: 'metropolis', edgeWeights: [], consensusStep } as const;
       for (const graph of graphs)
-        assert.equal(mixingFigures(graph, values).mixingRate, mixingRate(mixingOn(graph, values)));
+        assert.equal(mixingMetrics(graph, values).mixingRate, mixingRate(mixingOn(graph, values)));
     }
   });
 });
