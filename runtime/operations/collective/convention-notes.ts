@@ -11,6 +11,15 @@ const CUT_THROUGH = descriptionNote(
   'the message is forwarded as it arrives (cut-through); for store-and-forward, write an algorithm `for messages` with a step for each hop',
 );
 
+const SERVER_IS_RANK = descriptionNote(
+  'collective/server-rank',
+  'a server is one of the ranks, and adds its own message; for n clients and a separate server, use n + 1 ranks',
+);
+
+/** For an all-reduce. If all ranks are servers, there are no clients. */
+export const notesOnServers = (servers: readonly number[], nRanks: number): readonly Note[] =>
+  servers.length > 0 && servers.length < nRanks ? [SERVER_IS_RANK] : [];
+
 /** For a lone message over several links, whose time store-and-forward would multiply. */
 export function notesOnForwarding(network: Network, messages: readonly ListedMessage[]): readonly Note[] {
   if (messages.length !== 1) return [];

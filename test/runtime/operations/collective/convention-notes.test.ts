@@ -10,6 +10,9 @@ describe('the convention behind a time', () => {
     [`reduce 1 GB on ${STAR} using ring`, 70, 'collective/in-parts'],
     [`broadcast 1 GB on ${STAR} using chain`, 43.75],
     [`allgather 1 GB on ${STAR} using ring`, 35],
+    // Seven clients send and receive 1 GB each through one cable.
+    [`allreduce 1 GB on ${STAR} using parameterServer`, 560, 'collective/server-rank'],
+    [`allreduce 1 GB on ${STAR} using parameterServer(8)`, 70],
     [`sendrecv [(0, 1, 1 GB)] on ${STAR} using direct`, 40, 'messages/cut-through'],
     ['sendrecv [(0, 1, 1 GB)] on line(2, bandwidth: 25 GB/s) using direct', 40],
     [`sendrecv [(0, 1, 1 GB), (2, 1, 1 GB)] on ${STAR} using direct`, 80],
