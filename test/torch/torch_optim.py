@@ -45,6 +45,8 @@ def train(case: dict[str, str], start: list[float], n_steps: int) -> list[list[f
 
 def main() -> None:
     request = json.load(sys.stdin)
+    # NAdam keeps the product of its momenta in the default type.
+    torch.set_default_dtype(torch.float64)
     # Muon orthogonalizes in bfloat16, whose rounding errors would hide a wrong argument.
     with mock.patch.object(torch.Tensor, "bfloat16", torch.Tensor.clone):
         histories = [train(case, request["start"], request["nSteps"]) for case in request["cases"]]

@@ -19,6 +19,8 @@ optimizer transformerRate { x = x - min(step ^ -0.5, step * 4 ^ -1.5) * min(1, 1
 optimizer slowRate { x = x - gradient / max(1, log(step)) + 1 / (1 + exp(800 - step)) }
 `;
 
+/** These only accept a `weight` that selects the senders. */
+const UNWEIGHTED = ['trimmedMean(1)', 'multiKrum(0)', 'middle'];
 const AGGREGATORS = [
   'mean',
   'median',
@@ -26,15 +28,14 @@ const AGGREGATORS = [
   'majority',
   'centeredClipping(0.5, 2)',
   'centeredClipping(0.5, center: median)',
-  'trimmedMean(1)',
-  'multiKrum(0)',
-  'middle',
+  ...UNWEIGHTED,
 ];
+const SELECTION = 'worker != 2 * step';
 const WEIGHTS = [
   'worker + 1',
   '2 ^ worker',
   '(worker + step) mod 4',
-  'worker != 2 * step',
+  SELECTION,
   '0.1 + random()',
   '(worker + 1) * step',
 ];
@@ -56,13 +57,15 @@ export function randomMessages(random: RandomStream, index: number): Case {
   const parameter = callee && `(inner: ${value.endsWith('v, v)') ? 'optimizer' : 'compressor'} = ${callee})`;
   // The export refuses a mask on a compressed vector.
   const options = parameter.includes('compressor') ? OPTIONS.slice(0, -1) : OPTIONS;
+  const aggregator = AGGREGATORS[index % AGGREGATORS.length];
+  const weight = UNWEIGHTED.includes(aggregator) ? SELECTION : pick(random, WEIGHTS);
   const experiment = `
 optimizer sending${index}${parameter} {
   let v = sin(x * (worker + 1))
-  x = 1 + average(${callee ? value.replace(callee, 'inner') : value}, weight: ${pick(random, WEIGHTS)}${pick(random, options)})
+  x = 1 + average(${callee ? value.replace(callee, 'inner') : value}, weight: ${weight}${pick(random, options)})
 }
 experiment messages${index} {
-  train slope with sending${index} across workers(${N_WORKERS}, aggregator: ${AGGREGATORS[index % AGGREGATORS.length]}) for 1 steps
+  train slope with sending${index} across workers(${N_WORKERS}, aggregator: ${aggregator}) for 1 steps
 }`;
   const inputs = Array.from({ length: N_STEPS }, () => Array.from({ length: DIMENSION }, () => 6 * random.uniform()));
   return { experiment, inputs };
