@@ -26,6 +26,8 @@ export interface NumberText {
 }
 
 const DIGITS = { least: 3, most: 6 } as const;
+/** Further digits are rounding errors, so that 69.99999999999999 reads like 70. */
+const EXACT_DIGITS = 14;
 /** Numbers outside of these powers of ten have an exponent. */
 const PLAIN_POWERS = { least: -3, most: 6 } as const;
 /** An interval that is far smaller or larger than its mean gets its own exponent instead. */
@@ -55,7 +57,7 @@ function numberText({ mean, interval, bound }: Estimate, unit: string, digits: n
   const value = mean / factor;
   const power = powerOf(value, digits);
   const isPlain = power >= PLAIN_POWERS.least && power <= PLAIN_POWERS.most;
-  const isWhole = isPlain && !interval && Number.isInteger(value);
+  const isWhole = isPlain && !interval && Number.isInteger(Number(value.toPrecision(EXACT_DIGITS)));
   const usual = isWhole ? 0 : isPlain ? Math.max(0, digits - 1 - power) : digits - 1 - power;
   // A mean and its interval have the same decimals, and more if the interval would otherwise be 0.
   const needed = interval ? -powerOf(interval / factor, 1) : usual;

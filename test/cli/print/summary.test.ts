@@ -130,6 +130,14 @@ describe('a mean and its interval', () => {
       }
     }
   });
+
+  it('prints numbers alike if they differ only by rounding errors', () => {
+    const estimates = [0.07, 0.06999999999999999, 0.070001].map((mean) => ({ mean }));
+    assert.deepEqual(
+      numberTexts(estimates, { label: 'time', unit: 's' }).map((cell) => cell?.text),
+      ['70', '70', '70.0'],
+    );
+  });
 });
 
 describe('curves whose ends would lie on one another', () => {
