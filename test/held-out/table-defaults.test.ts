@@ -192,8 +192,10 @@ describe('a row without a number', () => {
   const line = (args: string) => `leastSquares(fromCsv("./t.csv"${args})) with sgd(0.5) for 200 steps`;
 
   it('is an error with a fix for each reading', async () => {
-    const [{ code, fixes = [] }, ...others] = await issuesOf(line(''), files);
-    assert.deepEqual([code, fixes.length, others], ['dataset/ambiguous', 2, []]);
+    for (const args of ['', ', test: "./test.csv"']) {
+      const [{ code, severity, fixes = [] }, ...others] = await issuesOf(line(args), files);
+      assert.deepEqual([code, severity, fixes.length, others], ['dataset/ambiguous', 'error', 2, []]);
+    }
   });
 
   it('is skipped, or gets the mean', async () => {
@@ -207,6 +209,30 @@ describe('a row without a number', () => {
       'predictions',
     );
     assertClose(prediction, [9]);
+  });
+
+  describe('only in the test table', () => {
+    const complete = { ...files, 't.csv': 'x,y\n1,3\n2,5\n3,7' };
+    const tested = (args: string) => line(`, test: "./test.csv"${args}`);
+
+    it('is the same error', async () => {
+      const { issues, planned: plan } = await checked(tested(''), complete);
+      const [{ code, severity, message, fixes = [] }, ...others] = issues;
+      assert.deepEqual([code, severity, others, plan], ['dataset/ambiguous', 'error', [], undefined]);
+      assert.match(message, /^line 3 of the test table has no number in the column `x`/);
+      assert.deepEqual(
+        fixes.map(({ title }) => title),
+        ['Add `incomplete: skipped`', 'Add `incomplete: filled`'],
+      );
+    });
+
+    it('is skipped, or gets the mean of the training rows without a warning', async () => {
+      const predicted = async (args: string) =>
+        tableOf(await planned(tested(args), complete), 'predictions').prediction;
+      assertClose(await predicted(', incomplete: skipped'), [9]);
+      assertClose(await predicted(', incomplete: filled'), [9, 5]);
+      assert.deepEqual(await issuesOf(tested(', incomplete: filled'), complete), []);
+    });
   });
 });
 

@@ -83,9 +83,9 @@ describe('the data of a training', () => {
     files.readFile = async () => 'a,b,kind\n1,,x\n2,1,y\n3,2,x\n';
     try {
       for (const text of [
-        'experiment e { train softmaxRegression(from|Csv("./a.csv", incomplete: filled)) with sgd(1) for 1 steps }',
-        'problem p = softmaxRegression(fromCsv("./a|.csv", incomplete: filled))',
-        'problem p|p = softmaxRegression(fromCsv("./a.csv", incomplete: filled))',
+        'experiment e { train softmaxRegression(from|Csv("./a.csv")) with sgd(1) for 1 steps }',
+        'problem p = softmaxRegression(fromCsv("./a|.csv"))',
+        'problem p|p = softmaxRegression(fromCsv("./a.csv"))',
       ]) {
         const said =
           '3 training and no test samples of 2 numbers, 2 classes; the labels are the column `kind`; 1 missing';
@@ -101,7 +101,7 @@ describe('the data of a training', () => {
     const { readFile } = files;
     files.readFile = async () => 'id,t (min),kind,price\n7,1,a|b,$5.50\n9,,c,$6\n8,2,c,$7\n';
     try {
-      const text = await hover('problem p = leastSquares(from|Csv("./a.csv", omit: ["id"], incomplete: filled))');
+      const text = await hover('problem p = leastSquares(from|Csv("./a.csv", omit: ["id"]))');
       const rows = [
         '| id | omitted | 7 · 9 · 8 |',
         '| t (min) | numeric feature, converted from min (times 60) | 60 · *missing* · 120 |',

@@ -97,21 +97,24 @@ export function cellErrors(
   return errors;
 }
 
-/** For features that lack numbers. A column in `numeric` has asked for its mean, and a cell such as `<0.5` has its own error. */
+/**
+ * For features that lack numbers. A column in `numeric` has asked for its mean. The checker makes the warning an error,
+ * and can still describe the table.
+ */
 export function gapErrors(
-  { lines }: DataTable,
-  inputs: readonly TableColumn[],
+  inputs: readonly Pick<TableColumn, 'header' | 'numbers'>[],
   rows: readonly number[],
   { incomplete, numeric = [] }: Choice,
+  placeOf: (row: number) => string,
 ): Finding[] {
-  for (const column of incomplete ? [] : inputs) {
-    const { numbers, header } = column;
+  for (const { numbers, header } of incomplete ? [] : inputs) {
     const row = numbers?.includes(undefined) ? rows.find((one) => numbers[one] === undefined) : undefined;
-    if (row === undefined || numeric.includes(header) || inexactCellOf(column)) continue;
-    const message = `line ${lines[row]} has no number in the column \`${header}\`, so its row could be skipped or get the column's mean`;
+    if (row === undefined || numeric.includes(header)) continue;
+    const message = `${placeOf(row)} has no number in the column \`${header}\`, so its row could be skipped or get the column's mean`;
     const hint =
-      'add `incomplete: skipped` to fit the complete rows, as R does, or `incomplete: filled` to keep all rows';
-    return [ambiguous(message, hint, either('incomplete', ['skipped', 'filled']))];
+      'add `incomplete: skipped` to use the complete rows, as R does, or `incomplete: filled` to keep all rows';
+    const finding = ambiguous(message, hint, either('incomplete', ['skipped', 'filled']));
+    return [{ ...finding, severity: 'warning', data: { isAmbiguous: true } }];
   }
   return [];
 }

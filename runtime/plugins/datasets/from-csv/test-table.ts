@@ -1,8 +1,11 @@
 /** The test samples of the `test` argument. */
+import type { Finding } from '../../../api/issue.ts';
 import type { Dataset } from '../../../api/oracles.ts';
 import { FileError, type TableColumn } from '../../../base/index.ts';
+import { gapErrors } from './ambiguities.ts';
 import type { SplitChoice } from './choice.ts';
 import { createTableEncoder, type TableEncoder } from './encode-table.ts';
+import { countMissing } from './features.ts';
 import { describeSkipped, withAllNumbers } from './incomplete-rows.ts';
 import { type Samples, samplesIn } from './samples.ts';
 
@@ -13,6 +16,9 @@ export interface TestTable {
   /** Before standardization. */
   readonly labels: readonly number[];
   readonly notes: readonly string[];
+  /** Missing numbers, which have the mean of the training rows. */
+  readonly nFilled: number;
+  readonly errors: readonly Finding[];
 }
 
 /** Newest first, because the editor asks after each key press, and every run asks too. */
@@ -33,7 +39,7 @@ export function testTableIn(choice: SplitChoice): TestTable | undefined {
   return entry.table;
 }
 
-function read(encoder: TableEncoder, training: Samples, { incomplete }: SplitChoice): TestTable {
+function read(encoder: TableEncoder, training: Samples, choice: SplitChoice): TestTable {
   const { table, notes } = encoder;
   const { all, target, clients, labelScaling: { center, scale } = { center: 0, scale: 1 } } = training;
   const found = target ? encoder.labels() : table.lines.map(() => 0);
@@ -52,7 +58,11 @@ function read(encoder: TableEncoder, training: Samples, { incomplete }: SplitCho
     notes.push(
       `${nIgnored === 1 ? '1 row has' : `${nIgnored} rows have`} no \`${target?.name}\` and cannot be used for testing`,
     );
-  const rows = incomplete === 'skipped' ? withAllNumbers(labelled, encoder.featureNumbers()) : labelled;
+  const numbers = encoder.featureNumbers();
+  const rows = choice.incomplete === 'skipped' ? withAllNumbers(labelled, numbers) : labelled;
+  const inputs = training.inputs.map(({ header }, k) => ({ header, numbers: numbers[k] }));
+  // One fix covers both tables.
+  const isAsked = training.warnings.some(({ addArgument }) => addArgument?.name === 'incomplete');
   if (rows.length < labelled.length) notes.push(describeSkipped(labelled.length - rows.length));
   const labels = rows.map((row) => Number(found[row]));
   const samples = encoder.samples(
@@ -65,6 +75,8 @@ function read(encoder: TableEncoder, training: Samples, { incomplete }: SplitCho
     rows: rows.map((row) => sheetRows[row]),
     labels,
     notes,
+    nFilled: numbers.reduce((sum, column) => sum + (column ? countMissing(column, rows) : 0), 0),
+    errors: isAsked ? [] : gapErrors(inputs, rows, choice, (row) => `line ${table.lines[row]} of the test table`),
   };
 }
 
