@@ -103,7 +103,7 @@ function localVariables(
   const body = file.bodies.get(declaration);
   if (typeof body !== 'object' || body.category !== 'optimizer') return undefined;
   const checked = checkedBody(body);
-  const { program, own } = hasParticles ? checkedFor(checked, 'density') : checked;
+  const { program, own } = hasParticles ? checkedFor(checked, { role: 'density' }) : checked;
   if (!own) return undefined;
   const locals = new Set<AstNode | string>([...program.inputs].flatMap(([name, { isOwn }]) => (isOwn ? [name] : [])));
   for (const instruction of allIn(program.instructions)) {

@@ -95,7 +95,7 @@ export const addBowl = (draft: Draft): string =>
       name,
     ) => `/** A quadratic that starts \`offset\` away from its minimum at 2. A \`spread\` makes the workers unequal. */
       problem ${name}(offset: real, spread: real) {
-        state w = 2 + offset * sign(normal(3, 4))
+        state w = 2 + offset * sign(normal(3, 4, shared: true))
         let minimum   = 2 + spread * normal(3, 4, fixed: true)${draft.method.needsSamples ? SAMPLE_TERM : ''}
         let curvature = 1 + uniform(3, 4, fixed: true, shared: true) + spread * uniform(3, 4, fixed: true)
         loss = sum(curvature * (w - minimum) ^ 2) / 4

@@ -1,7 +1,12 @@
 /** Initial iterates of methods with one iterate per worker. */
 import { newVector } from '../../api/device/vectors.ts';
 import type { Setting } from '../../api/method.ts';
+import type { ProblemFacts } from '../../api/problem.ts';
 import { temporaryStreamsOf } from './workers/temporary-streams.ts';
+
+/** Whether each worker has its own first iterate. */
+export const startsApart = ({ role, hasOwnStarts = false }: Pick<ProblemFacts, 'role' | 'hasOwnStarts'>): boolean =>
+  hasOwnStarts || role === 'consensus' || role === 'density';
 
 /**
  * nWorkers x dimension. All workers start where a run with one worker starts. For consensus problems, each draws its initial value from its

@@ -24,7 +24,7 @@ import { createOptimizerBatches } from './problem-samples.ts';
 export function startOptimizer(checked: CheckedBody, values: Values, kindOf: KindOf, setting: Setting): OptimizerRun {
   if (!checked.own) return startRule(checked, values, kindOf, setting);
   if (isOfMeetings(checked.program.instructions)) return startMeetings(checked, values, kindOf, setting);
-  const apart = checkedFor(checked, setting.facts.role);
+  const apart = checkedFor(checked, setting.facts);
   const fault = apart !== checked && apart.findings.find(isErrorFinding);
   if (fault) throw new BodyError(fault.code, fault.statement ?? 0, fault.message, fault.hint);
   return startWorkers(apart, values, kindOf, setting);
@@ -128,10 +128,10 @@ function startMeetings(checked: CheckedBody, values: Values, kindOf: KindOf, set
   };
 }
 
-/** The workers of a sampler are its particles, each with its own start. */
+/** The workers of a sampler or a swarm are its particles, each with its own start. */
 function firstIterates(setting: Setting): Float64Array {
   const { problem, facts, nWorkers, stream } = setting;
-  if (facts.role !== 'density') return startRows(setting);
+  if (facts.role !== 'density' && !facts.hasOwnStarts) return startRows(setting);
   const x = new Float64Array(nWorkers * problem.dimension);
   for (const [worker, row] of rowViews(problem.dimension)(x).entries()) problem.start(row, stream('start'), worker);
   return x;
