@@ -40,13 +40,23 @@ export function compileSet(instruction: InstructionOf<'set'>, machine: Machine):
   };
 }
 
-function compileVector({ target, value, declares }: InstructionOf<'set'>, machine: Machine): Write {
-  const { variables } = machine.program;
-  const slot = machine.slot(target);
+/** Splits the value of a vector into a formula by component, the vectors that it reads, and its scalar parts. */
+export function prepareVector(value: Expr, { program: { variables }, compile }: Machine) {
   const isVector = (name: string): boolean => variables.get(name)?.form === 'vector';
-  const split = splitFormula(value, isVector);
-  const computes = split.numbers.map(machine.compile);
-  if (split.vectors.length === 0) {
+  const { formula, vectors, numbers: scalars } = splitFormula(value, isVector);
+  return {
+    formula,
+    vectors: vectors.flatMap((name) => variablesIn(name, variables)),
+    scalars,
+    computes: scalars.map(compile),
+    staysCompressed: isMultiple(value, (expr) => variablesIn(expr, variables).some(({ name }) => isVector(name))),
+  };
+}
+
+function compileVector({ target, value, declares }: InstructionOf<'set'>, machine: Machine): Write {
+  const slot = machine.slot(target);
+  const { formula, vectors, computes, staysCompressed } = prepareVector(value, machine);
+  if (vectors.length === 0) {
     return (frame) => {
       const out = frame[slot] as Tensor;
       const { rows, columns } = (declares && !out.isFixed) || out.rows === 0 ? machine.host.part : out;
@@ -55,11 +65,10 @@ function compileVector({ target, value, declares }: InstructionOf<'set'>, machin
       out.sentAs = undefined;
     };
   }
-  const loop = byComponent(split.formula);
-  const slots = split.vectors.flatMap((name) => variablesIn(name, variables)).map(machine.slot);
+  const loop = byComponent(formula);
+  const slots = vectors.map(machine.slot);
   const operands = slots.map(createTensor);
   const numbers = new Float64Array(computes.length);
-  const staysCompressed = isMultiple(value, (expr) => variablesIn(expr, variables).some(({ name }) => isVector(name)));
   return (frame) => {
     const out = frame[slot] as Tensor;
     for (let k = 0; k < slots.length; k++) operands[k] = frame[slots[k]] as Tensor;
