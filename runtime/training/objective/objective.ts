@@ -8,18 +8,25 @@ import { createStream } from '../../base/random/random-stream.ts';
 export type Objective = (x: Float64Array, gradient: Float64Array) => number;
 
 /** The mean of the losses of the workers from `first` on. */
+export function meanWorkerLoss(lossOf: (worker: number) => number, nWorkers: number, first = 0): number {
+  let total = 0;
+  for (let worker = first; worker < nWorkers; worker++) total += lossOf(worker);
+  return total / (nWorkers - first);
+}
+
+/** The same with its gradient. */
 export function meanOverWorkers({ evaluate }: FullBatch, nWorkers: number, dimension: number, first = 0): Objective {
   const count = nWorkers - first;
   const term = newVector(dimension);
   return (x, gradient) => {
-    let loss = 0;
-    gradient.fill(0);
-    for (let worker = first; worker < nWorkers; worker++) {
-      loss += evaluate(x, term, worker);
+    function addWorker(worker: number): number {
+      const loss = evaluate(x, term, worker);
       if (isOnDevice(gradient)) assign(gradient)`${gradient} + ${term} / ${count}`;
       else addScaled(gradient, 1 / count, term);
+      return loss;
     }
-    return loss / count;
+    gradient.fill(0);
+    return meanWorkerLoss(addWorker, nWorkers, first);
   };
 }
 
