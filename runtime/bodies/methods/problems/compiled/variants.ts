@@ -26,6 +26,8 @@ export interface TapeRun {
   /** The mean number of elements of its values. */
   readonly meanSize: number;
   readonly dependsOnWorker: boolean;
+  /** `true` if workers cannot differ in their shapes, so that no other one needs an evaluation on the tape. */
+  readonly isCommon: boolean;
   /** The shapes of its batches and constants, as far as workers can differ in them; `undefined` if it cannot be compiled. */
   shapes(): string | undefined;
   compile(isForAllWorkers: boolean): CompiledLoss | undefined;
@@ -37,8 +39,8 @@ const createVariant = (isLocal: boolean): Variant => ({ work: 0, compiled: undef
 export class Variants {
   private readonly byWorker: (Variant | undefined)[] = [];
   private readonly byShapes = new Map<string, Variant>();
-  /** Present if workers cannot differ in their shapes, so that none needs an evaluation on the tape. */
   private common: Variant | undefined;
+  /** If the loss cannot be compiled even for one worker, the others do not try. */
   private hasFailed = false;
 
   compiledFor(worker: number): CompiledLoss | undefined {
@@ -57,14 +59,17 @@ export class Variants {
     this.hasFailed = variant.isLocal;
   }
 
-  private variantOf({ worker, shapes }: TapeRun): Variant | undefined {
+  private variantOf({ worker, isCommon, shapes }: TapeRun): Variant | undefined {
+    if (isCommon) {
+      this.common ??= createVariant(false);
+      return this.common;
+    }
     let variant = this.byWorker[worker];
     if (!variant) {
       const key = shapes();
       if (key === undefined) return undefined;
       variant = this.byShapes.get(key) ?? createVariant(false);
       this.byShapes.set(key, variant);
-      if (key === '') this.common = variant;
     }
     this.byWorker[worker] = variant.isSplit ? createVariant(true) : variant;
     return this.byWorker[worker];
