@@ -39,6 +39,15 @@ describe('the export to PyTorch', () => {
     assert.deepEqual(Object.keys(FUNCTION_TRANSLATIONS).sort(), names(FUNCTIONS));
   });
 
+  it('keeps the weights of each rank if the start of the problem has `shared: false`', async () => {
+    const method = 'optimizer mixed { x = average(x - gradientAt(x)) }';
+    for (const isShared of [false, true]) {
+      const problem = `problem bowl { state w = normal(2, shared: ${isShared})  loss = sum(w ^ 2) }`;
+      const found = await exported('train bowl with mixed across workers(2)', `${problem}\n${method}`);
+      assert.equal(translatedPart(found).includes('broadcast=False'), !isShared);
+    }
+  });
+
   it('handles every optional argument of a built-in function', () => {
     const optional = WORDS.filter(({ name }) => typeof WORD_TRANSLATIONS[name] === 'function').flatMap(({ params }) =>
       params.filter((param) => param.default !== undefined),
