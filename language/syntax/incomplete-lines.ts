@@ -1,7 +1,8 @@
 /** Lines that lack a word or a sign; the hint shows the complete form. */
+import { AstUtils } from 'langium';
+import * as ast from '../generated/ast.ts';
 import { simpleError } from '../semantics/issues.ts';
 import { expecting, type SyntaxIssue, type SyntaxSpot } from './syntax-spot.ts';
-import { lineBefore } from './token.ts';
 
 /** `import clusters` */
 export function missingQuotes({ found, rule, message, wanted }: SyntaxSpot): SyntaxIssue | undefined {
@@ -18,27 +19,23 @@ const ORDERS: Readonly<Record<string, string>> = {
   Use: 'the line is `use kind(…) as name`',
 };
 
-/** The form that is probably meant if `line` ends with an `on` line of its own, and `using` follows. */
-function formWithUsing(line: string): string | undefined {
-  if (/\btrain\b.*\b(?:for|until)\b.*\bon\b/.test(line))
-    return 'a training is `train PROBLEM with OPTIMIZER on TOPOLOGY using ALGORITHM for N steps`';
-  return /(?:^|\{)\s*on\b(?!.*\busing\b)/.test(line)
-    ? 'a collective is `allreduce SIZE on TOPOLOGY using ALGORITHM`'
-    : undefined;
-}
-
 export function orderOfOperation({
   found,
   message,
   wanted,
   rule,
   previous,
-  text,
+  node,
 }: SyntaxSpot): SyntaxIssue | undefined {
-  if (found?.image === 'across' && /^(?!.*\b(?:train|with)\b).*\S.*\bon\b.*\busing\b/.test(lineBefore(text, found)))
+  const line = wanted === 'statement' ? AstUtils.getContainerOfType(node, ast.isStatement) : undefined;
+  if (found?.image === 'across' && ast.isAllReduce(line) && !line.groups)
     return simpleError('syntax', '`across` comes before `using`', 'write `on TOPOLOGY across GROUPS using ALGORITHM`');
-  const misplaced = found?.image === 'using' && wanted === 'statement' && formWithUsing(lineBefore(text, found));
-  if (misplaced) return simpleError('syntax', '`on` alone takes no algorithm', misplaced);
+  if (found?.image === 'using' && ast.isOnNetwork(line)) {
+    const form = line.$container.statements.some(ast.isTrain)
+      ? 'a training is `train PROBLEM with OPTIMIZER on TOPOLOGY using ALGORITHM for N steps`'
+      : 'a collective is `allreduce SIZE on TOPOLOGY using ALGORITHM`';
+    return simpleError('syntax', '`on` alone takes no algorithm', form);
+  }
   if (!found || !/^(on|using|with|steps|from|to|as)$/.test(wanted ?? '')) return undefined;
   const order = ORDERS[rule];
   if (order === undefined) return undefined;

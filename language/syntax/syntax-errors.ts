@@ -1,5 +1,5 @@
 /** The errors of lexer and parser with their explanations, at most one per line. */
-import type { LangiumDocument, Lexer } from 'langium';
+import { CstUtils, type LangiumDocument, type Lexer } from 'langium';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { plainRuleName, wantedBy } from '../parser-messages.ts';
 import { explainCharacter } from './explain-character.ts';
@@ -71,9 +71,11 @@ function parserErrors(
     if (swallowed.has(token.startLine ?? 0)) return [];
     const found = isEnd(token) ? undefined : token;
     const previous = tokenBefore(found?.startOffset ?? text.length, parseResult, lexer);
+    const root = parseResult.value.$cstNode;
+    const node = root && previous && CstUtils.findLeafNodeAtOffset(root, previous.startOffset)?.astNode;
     const rule = plainRuleName(context?.ruleStack?.at(-1) ?? '');
     const wanted = wantedBy(message);
-    const issue = explainParserError({ message, wanted, found, previous, rule, text, wholeText, catalog });
+    const issue = explainParserError({ message, wanted, found, previous, node, rule, text, wholeText, catalog });
     const [start, end] =
       issue.span ?? (issue.isBehindPrevious ? lastCharacterOf(previous) : spanOf(found, issue.length));
     if (found?.startLine && wanted === '(') swallowed.add(found.startLine);

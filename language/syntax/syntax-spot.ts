@@ -2,6 +2,7 @@
  * A syntax error with its place, and the message for it: input and output of the recognizers in
  * `explain-parser-error.ts`.
  */
+import type { AstNode } from 'langium';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { Issue } from '../../runtime/api/issue.ts';
 import type { Wanted } from '../parser-messages.ts';
@@ -16,6 +17,8 @@ export interface SyntaxSpot {
   readonly found: Token | undefined;
   /** The token before it in the text. */
   readonly previous: Token | undefined;
+  /** The innermost node that has `previous`. */
+  readonly node?: AstNode;
   /** The grammar rule in which the parser was. */
   readonly rule: string;
   readonly text: string;

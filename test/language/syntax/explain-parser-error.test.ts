@@ -159,6 +159,25 @@ describe('syntax errors in an experiment', () => {
       `),
     ));
 
+  it('an algorithm or groups after a complete line, however it is wrapped', () =>
+    expectIssues(`
+      experiment e {
+        seed 1  on ring(4,
+          bandwidth: 1 GB/s) using ring
+                             ^^^^^ syntax \`on\` alone takes no algorithm; a collective is \`allreduce SIZE on TOPOLOGY using ALGORITHM\`
+      }
+      experiment f {
+        train quadratic([1]) with sgd(0.1) for 2 steps
+          on ring(4, bandwidth: 1 GB/s) using ring
+                                        ^^^^^ syntax \`on\` alone takes no algorithm; a training is \`train PROBLEM with OPTIMIZER on TOPOLOGY using ALGORITHM for N steps\`
+      }
+      experiment g {
+        allreduce 1 MiB on ring(4, bandwidth: 1 GB/s)
+          using ring across [[0, 1]]
+                     ^^^^^^ syntax \`across\` comes before \`using\`; write \`on TOPOLOGY across GROUPS using ALGORITHM\`
+      }
+    `));
+
   it('the order of the sentence', () =>
     expectIssues(`
       experiment e {
