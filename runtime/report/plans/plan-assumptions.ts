@@ -31,12 +31,10 @@ function memoryNote(experiment: Experiment, points: readonly FinishedPoint[], re
     ...(evaluate(run.division, scopeAt(point)) as KindValue),
     replicas: runs[0].batch?.split?.replicas ?? 1,
   }));
-  const hasDefault = layouts.some(
-    ({ args, label }) => args.gradients === 'fp32' && !args.lora && !/\bgradients:/.test(label),
-  );
+  const hasFp32 = layouts.some(({ args }) => args.gradients === 'fp32' && !args.lora);
   const gathers = layouts.some(({ args, replicas }) => args.zero === 3 && args.shard !== 1 && replicas > 1);
   const clauses = [
-    ...(hasDefault && read.has('gradientMemory')
+    ...(hasFp32 && read.has('gradientMemory')
       ? ['`gradientMemory` counts fp32 gradients, unless you write `gradients: bf16`.']
       : []),
     ...(gathers && read.has('weightMemory') ? ['With `zero: 3`, `weightMemory` includes two gathered layers.'] : []),

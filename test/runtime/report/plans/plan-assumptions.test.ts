@@ -15,15 +15,12 @@ async function textOf(code: string, ...lines: readonly string[]): Promise<string
 describe('the assumptions of a plan', () => {
   const STATES = 'let states = weightMemory + gradientMemory';
 
-  it('name the default type of gradients and the gathered layers, where they apply', async () => {
+  it('name fp32 gradients and the gathered layers, where they apply', async () => {
     const noteWith = (layout: string) => textOf('plan/memory-parts', plan(layout), STATES);
     assert.match(await noteWith('zero: 3'), /fp32.*two gathered layers/);
+    assert.match(await noteWith('zero: 1, gradients: fp32'), /counts fp32/);
     assert.match(await noteWith('zero: 3, gradients: bf16'), /^With `zero: 3`/);
-    for (const layout of [
-      'zero: 1, gradients: bf16',
-      'zero: 1, gradients: fp32',
-      'zero: 3, tensor: 8, gradients: bf16',
-    ])
+    for (const layout of ['zero: 1, gradients: bf16', 'zero: 3, tensor: 8, gradients: bf16'])
       assert.equal(await noteWith(layout), '', layout);
   });
 
