@@ -15,12 +15,13 @@ export interface TableColumns {
   readonly folded: readonly ReportColumn[];
 }
 
+export const differsBetweenRows = (rows: ExperimentReport['rows'], name: string): boolean =>
+  rows.some((row) => (row[name] ?? null) !== (rows[0][name] ?? null));
+
 export function tableColumns(report: ExperimentReport): TableColumns {
   const { metrics, rows } = withoutEmptyColumns(report);
-  const says = ({ name }: ReportColumn): boolean => {
-    const first = rows[0]?.[name] ?? null;
-    return rows.length < 2 ? first !== null && first !== 0 : rows.some((row) => (row[name] ?? null) !== first);
-  };
+  const says = ({ name }: ReportColumn): boolean =>
+    rows.length < 2 ? (rows[0]?.[name] ?? 0) !== 0 : differsBetweenRows(rows, name);
   const names = [
     ...(report.asked ?? []),
     ...decidingColumns(report),
@@ -55,7 +56,7 @@ export function withoutEmptyColumns(report: ExperimentReport): ExperimentReport 
 
 /** The axes without `seed` if all rows have the same one. */
 export function tellingAxes({ axes, rows }: ExperimentReport): readonly ReportColumn[] {
-  return axes.filter(({ name }) => name !== 'seed' || rows.some((row) => row.seed !== rows[0].seed));
+  return axes.filter(({ name }) => name !== 'seed' || differsBetweenRows(rows, name));
 }
 
 export interface MentionedColumns {

@@ -155,7 +155,7 @@ function changeOf({
   const first = firstValueOf(point, metric);
   const last = meanOf(point, metric);
   if (first === undefined || last === undefined) return undefined;
-  if (point.runs.every((run) => isConstant(run, metric))) return `stays at ${rounded(last, unit)}`;
+  if (point.runs.every((run) => hasFlatCurve(run, metric))) return `stays at ${rounded(last, unit)}`;
   // The first value is a stored sample, which has only these digits.
   for (let digits = 3; digits <= STORED_DIGITS; digits++) {
     const [from, to] = [first, last].map((value) => withCommas(formatQuantity(value, unit, digits)));
@@ -166,7 +166,7 @@ function changeOf({
 
 const STORED_DIGITS = 6;
 
-function isConstant(run: SummaryRecord, metric: string): boolean {
+function hasFlatCurve(run: SummaryRecord, metric: string): boolean {
   const curve = curveOf(run);
   const values = [...((curve && samplesIn(curve, metric)) ?? []), run.metrics[metric]];
   return new Set(values.map((value) => value?.toPrecision(STORED_DIGITS))).size === 1;

@@ -85,11 +85,11 @@ export function finalQuantityOf(written: Chart, study: Study): QuantityExpr | un
 function askingChart(written: Chart, study: Study): Chart {
   const { chart } = decideDrawing(written, study.experiment, study.results);
   const all = quantitiesIn(chart.args.value);
-  const first = all.length > 1 ? all.findIndex((quantity) => !isConstant(quantity, study)) : 0;
+  const first = all.length > 1 ? all.findIndex((quantity) => !isSameAtAllPoints(quantity, study)) : 0;
   return first > 0 ? { ...chart, args: { ...chart.args, value: { is: 'figures', figures: all.slice(first) } } } : chart;
 }
 
-function isConstant({ expr }: QuantityExpr, study: Study): boolean {
+function isSameAtAllPoints({ expr }: QuantityExpr, study: Study): boolean {
   const scoreAt = createScores(study, expr);
   const scores = finishedPoints(study.results).map(({ point }) => scoreAt(point));
   const first = scores.at(0)?.value ?? NaN;

@@ -2,6 +2,7 @@
 import { type ExperimentReport, OUTCOME, type PointValues, type ReportColumn } from '../../../api/report.ts';
 import { hasAxisValues } from '../../../charts/tables/point-key.ts';
 import { pointsOfReport, type ReportPoint, type Row } from '../../../charts/tables/seed-means.ts';
+import { differsBetweenRows } from '../../../charts/tables/table-columns.ts';
 import { describeOutcomes, isIncomplete, type Outcome } from '../../statistics/outcomes.ts';
 import type { RunCurve } from '../arrivals.ts';
 import type { StoredRun } from './stored-run.ts';
@@ -35,8 +36,9 @@ export function axesByRole(report: ExperimentReport): Record<'candidates' | 'con
   const [first] = comparison?.criteria[0].conditions ?? [];
   const candidates = axes.filter(({ name }) => comparison?.candidates.includes(name));
   const tuned = axes.filter(({ name }) => (first ? name in (first.ranking[0]?.tuned ?? {}) : searches));
-  const varies = ({ name }: ReportColumn): boolean => rows.some((row) => row[name] !== rows[0][name]);
-  const conditions = axes.filter((axis) => !candidates.includes(axis) && !tuned.includes(axis) && varies(axis));
+  const conditions = axes.filter(
+    (axis) => !candidates.includes(axis) && !tuned.includes(axis) && differsBetweenRows(rows, axis.name),
+  );
   return { candidates, conditions, tuned };
 }
 
