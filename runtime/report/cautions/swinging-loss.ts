@@ -14,6 +14,8 @@ import { risenLoss } from './risen-loss.ts';
 /** Each of the last three quarters of a run must turn this often, and reach both ends of their range within `SLACK` of it. */
 const MIN_TURNS = 2;
 const SLACK = 0.02;
+/** A top that sinks by more than this share of the swing belongs to a damped oscillation. */
+const MAX_DECAY = 0.001;
 /** The swing must exceed these shares of the loss, and of its range in the whole run. */
 const MIN_SWING = 0.1;
 const MIN_SHARE = 0.01;
@@ -21,11 +23,22 @@ const MIN_SHARE = 0.01;
 const MIN_ALIASED = 30;
 const EQUAL = 1e-6;
 
-const isSpaced = (steps: readonly number[]): boolean => steps.at(-2)! - steps.at(-3)! > 1;
+/** A cycle whose period divides the spacing of the samples shows only if the run ends between two of them. */
+const endsBetweenSamples = (steps: readonly number[]): boolean =>
+  steps.at(-1)! - steps.at(-2)! < steps.at(-2)! - steps.at(-3)!;
 
-function turnsOf(values: readonly number[]): number {
-  const signs = values.map((value, k) => Math.sign(value - values[k - 1])).filter(Boolean);
-  return signs.filter((sign, k) => sign === -signs[k - 1]).length;
+/** The places at which the values change their direction. */
+function turnsOf(values: readonly number[]): readonly number[] {
+  const moves = values.map((value, k) => ({ k, sign: Math.sign(value - values[k - 1]) })).filter(({ sign }) => sign);
+  return moves.filter(({ sign }, i) => sign === -moves[i - 1]?.sign).map(({ k }) => k);
+}
+
+/** Whether the swing neither fades, nor stops before the end, as it does when a schedule lowers the rate. */
+function lasts(quarters: readonly (readonly number[])[], swing: number): boolean {
+  const [values, [first, , last]] = [quarters.flat(), quarters.map((one) => extent(one)[1])];
+  const turns = turnsOf(values);
+  const [, longest] = extent(turns.slice(1).map((k, i) => k - turns[i]));
+  return first - last <= MAX_DECAY * swing && values.length - 1 - turns.at(-1)! <= longest;
 }
 
 function swingOf(run: SummaryRecord): readonly [low: number, high: number] | undefined {
@@ -39,12 +52,11 @@ function swingOf(run: SummaryRecord): readonly [low: number, high: number] | und
   const swing = high - low;
   const isLarge = swing > Math.max(MIN_SWING * Math.abs(high), MIN_SHARE * (highest - lowest));
   const spans = ([from, to]: readonly number[]): boolean => Math.max(from - low, high - to) <= SLACK * swing;
-  const turns = quarters.every((one) => turnsOf(one) >= MIN_TURNS && spans(extent(one)));
-  // If the period divides the spacing of the samples, they are all equal, and only the final loss can differ.
+  const turns = quarters.every((one) => turnsOf(one).length >= MIN_TURNS && spans(extent(one)));
   const spaced = quarters.flat().slice(0, -1);
   const [least, most] = extent(spaced);
-  const isAliased = spaced.length >= MIN_ALIASED && most - least <= EQUAL * swing && isSpaced(curve.steps);
-  return isLarge && (turns || isAliased) ? [low, high] : undefined;
+  const isAliased = spaced.length >= MIN_ALIASED && most - least <= EQUAL * swing && endsBetweenSamples(curve.steps);
+  return isLarge && ((turns && lasts(quarters, swing)) || isAliased) ? [low, high] : undefined;
 }
 
 export const swingingLoss = defineCaution({
