@@ -33,7 +33,6 @@ import { isolate } from './isolate.ts';
 import { createLegend, type LegendOptions } from './legend.ts';
 import { createLevelKey } from './level-key.ts';
 import { createSmoothingSlider } from './smoothing-slider.ts';
-import { withTargetLine } from './target-line.ts';
 
 export interface ChartView extends Pick<ChartCard, 'element' | 'addTool'> {
   /** `report` contains the data for other choices of axes. */
@@ -197,7 +196,7 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     if (nth < nDrawn) return;
     nDrawn = nth;
     card.element.setAttribute('aria-busy', String(nth < nAsked));
-    chosen = model && written ? withTargetLine(model, written.report) : chosen;
+    chosen = model ?? chosen;
     draw(model ? undefined : NOT_DRAWN);
   }
 

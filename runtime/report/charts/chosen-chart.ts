@@ -26,6 +26,7 @@ import { bestCurves } from '../tuned/tuned-charts.ts';
 import { tuningOf } from '../tuned/tuning.ts';
 import { createChart } from './charts.ts';
 import { NOTHING_ABOVE_0 } from './empty-note.ts';
+import { withTargetLines } from './target-lines.ts';
 
 /** The chart as the file has it: its index in the experiment, and its model. */
 export interface WrittenChart {
@@ -62,7 +63,8 @@ function drawnWith({ place, model }: WrittenChart, choice: ChartChoice, view: Vi
     isDefaultSweep ? withComparableSeries(results, experiment) : results,
     shown.experiment,
   );
-  return describeChart(chart, drawn, createStudy(shown.experiment, results, experiment)).model;
+  const study = createStudy(shown.experiment, results, experiment);
+  return withTargetLines(describeChart(chart, drawn, study).model, study);
 }
 
 /** Default charts that show more than a `chart` line can, such as histories without a trace, or a Pareto front. */
@@ -75,13 +77,12 @@ function withoutLine(model: SeriesChartModel, choice: ChartChoice, view: View): 
   if (x === SEARCH_RUNS) return scaled(trialsChart(quantityNamed(y, experiment), view));
   if (!isHistory(model, choice)) return undefined;
   const tuning = tuningOf(experiment, records);
-  const curves = tuning && bestCurves(tuning, y, x !== 'step');
-  if (curves) return scaled(curves);
   const shown = tuning?.best ?? view;
   const results = resultsOfView(shown);
   const study = createStudy(shown.experiment, results, experiment);
   const inquiry = { study, question: questionOf(study), points: finishedPoints(results) };
-  return scaled(historyChart(quantityNamed(y, experiment), x !== 'step', inquiry));
+  const curves = tuning && bestCurves(tuning, y, x !== 'step');
+  return scaled(withTargetLines(curves ?? historyChart(quantityNamed(y, experiment), x !== 'step', inquiry), study));
 }
 
 /** The same points in another form or on other scales. */

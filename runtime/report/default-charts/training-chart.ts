@@ -1,10 +1,9 @@
-/** The default chart of a training: its loss over time or steps, with the target of `until` as a line. */
+/** The default chart of a training: its loss over time or steps. */
 
 import type { Expr } from '../../api/expr.ts';
 import type { QuantityExpr } from '../../api/plan.ts';
 import type { ChartModel, ChartSeries, SeriesChartModel } from '../../api/report.ts';
 import { namesIn } from '../../base/expr/walk.ts';
-import { formatQuantity } from '../../base/units/format.ts';
 import { type Scale, scaleFor } from '../../charts/build/series.ts';
 import { axesAt } from '../charts/chart-groups.ts';
 import { incompleteRuns } from '../charts/incomplete-runs.ts';
@@ -74,19 +73,11 @@ export function historyChart(
   // A loss can become exactly 0, which is then drawn at the lower end of a logarithmic axis.
   const yScale = scaleFor([...all.map(({ y }) => y), ...limits].filter((y) => y !== 0));
   const end = lines.reduce((max, line) => Math.max(max, line.at(-1)?.x ?? 0), 0);
-  const last = Math.min(end, right);
   const drawn = linear && yScale === 'log' ? draw('log') : linear;
-  const series: readonly ChartSeries[] = [
-    ...points.map(({ point }, i) => ({
-      ...(drawn?.series[point] ?? { name: '', points: lines[i], ...axesAt(results.grid, point) }),
-      name: results.describePoint(point) || metric,
-    })),
-    ...limits.map((y) => ({
-      name: `target ${formatQuantity(y, unit)}`,
-      role: 'reference' as const,
-      points: [0, last].map((x) => ({ x, y })),
-    })),
-  ];
+  const series: readonly ChartSeries[] = points.map(({ point }, i) => ({
+    ...(drawn?.series[point] ?? { name: '', points: lines[i], ...axesAt(results.grid, point) }),
+    name: results.describePoint(point) || metric,
+  }));
   const detail = isFinal ? ', final values only' : '';
   return {
     kind: 'line',

@@ -109,7 +109,9 @@ describe('the curve of several seeds', () => {
         'repeat 6',
         'chart line(x: wallClock, y: loss, series: noise)',
       );
-      return firstChart(report).series.map((one) => firstExtended(one)?.x);
+      return firstChart(report)
+        .series.filter(({ role }) => !role)
+        .map((one) => firstExtended(one)?.x);
     };
     // Without noise, the loss is 0.5 / 4^k.
     assertNear((await marksWith('[0, 1]'))[0], 0.3, 1e-6);

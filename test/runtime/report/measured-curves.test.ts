@@ -9,7 +9,7 @@ async function drawn(training: string, ...lines: string[]) {
     `experiment e {\n train quadratic([1]) with ${training}\n${lines.join('\n')}\n}`,
   );
   const chart = report.charts[0] as SeriesChartModel;
-  return { report, chart, points: chart.series[chart.series.length - 1].points };
+  return { report, chart, points: chart.series.findLast(({ role }) => !role)!.points };
 }
 
 function assertClose(found: unknown, expected: unknown): void {
