@@ -145,6 +145,19 @@ describe('a time budget', () => {
       assert.ok(Number(wallClock) > 9.89 && Number(wallClock) < 10 + 1e-9, `${wallClock} s`);
     }
   });
+
+  it('reaches with `until` the loss that it reports with `for`', async () => {
+    // The loss (16 * 0.97 ^ (2 * steps) + 1) / 2 is below 0.55 from step 84 on.
+    const { rows } = await reportOf(...periods(0.03, 'until loss <= 0.55 within 10 s', '10, 50, 200'));
+    assert.deepEqual(
+      rows.map(({ steps, wallClock }) => [steps, wallClock === null ? null : Number(Number(wallClock).toFixed(6))]),
+      [
+        [52, null],
+        [84, 10],
+        [92, 10],
+      ],
+    );
+  });
 });
 
 describe('a race whose gradients take no time', () => {

@@ -49,7 +49,15 @@ describe('a budget', () => {
         const fitting = used.findLastIndex((value) => value <= position * (1 + 1e-9));
         return axis === 'communicationRounds' || axis === 'bytesUploaded' ? used.indexOf(used[fitting]) : fitting;
       };
-      const last = stepAt(amount);
+      // A run that ends within a round must leave time for an average, as at a limit of steps.
+      const closes = (step: number): boolean => axis === 'wallClock' && training.includes('localSgd') && step % 5 !== 0;
+      const valuesAt = async (step: number) =>
+        closes(step)
+          ? summaries((await run(`until loss < 1e-30 within ${step} steps`)).records)[0].metrics
+          : Object.fromEntries(Object.entries(values).map(([name, all]) => [name, all[step]]));
+      let last = stepAt(amount);
+      while (closes(last) && Number((await valuesAt(last)).elapsedTime) > amount) last--;
+      const expected = await valuesAt(last);
       const hasTarget = axis === 'epochs' || random.integer(2) === 0;
       const end = `${hasTarget ? 'until loss < 1e-30 within' : 'for'} ${amount} ${UNITS[axis]}`;
       const { experiment, records } = await run(end, 'measure trace(every: 4)');
@@ -57,8 +65,8 @@ describe('a budget', () => {
       const where = `${training} ${end}, seed ${i}`;
       assert.equal(metrics.steps, last, where);
       for (const name of ['loss', 'elapsedTime', 'epochs', 'bytesUploaded', 'bytesSent', 'communicationRounds'])
-        assert.equal(metrics[name], values[name][last], `${name} of ${where}`);
-      const ofGrid = trace?.grid?.positions.map(stepAt) ?? [];
+        assert.equal(metrics[name], expected[name], `${name} of ${where}`);
+      const ofGrid = trace?.grid?.positions.map((position) => Math.min(stepAt(position), last)) ?? [];
       assert.deepEqual(trace?.grid?.steps, ofGrid, where);
       assert.deepEqual(
         trace?.values.loss,
@@ -73,7 +81,7 @@ describe('a budget', () => {
       const [row] = createReport(probed.experiment, probed.records).rows;
       assert.deepEqual(
         [row.value, row.loss, row.wallClock],
-        [values.loss[last], long.metrics.loss, long.metrics.wallClock],
+        [values.loss[stepAt(amount)], long.metrics.loss, long.metrics.wallClock],
         where,
       );
     }

@@ -18,7 +18,7 @@ export interface ClosingAverage {
 /** The key in `LastSteps` of the step after which the workers average. */
 const CLOSING = 'closing average';
 
-/** `undefined` if the run needs none. A target is only reached at an average, which has been paid for. */
+/** `undefined` if the run needs none. A run with `until` can reach its target with this average. */
 export function createClosingAverage(
   training: Training,
   stop: Stop,
@@ -27,8 +27,8 @@ export function createClosingAverage(
 ): ClosingAverage | undefined {
   const { clock, exchanges, optimizerRun } = training;
   const { budget } = stop;
-  if (stop.until || budget?.axis !== 'wallClock' || exchanges !== 'everyone') return undefined;
-  const arrival = createArrival(training, stop, []);
+  if (budget?.axis !== 'wallClock' || exchanges !== 'everyone') return undefined;
+  const arrival = createArrival(training, { steps: stop.steps }, []);
   let lastAverage = 0;
   /** s, the end of each local step since then. */
   const ends: number[] = [];
