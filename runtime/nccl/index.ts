@@ -1,7 +1,7 @@
 /** `syncline/plugin/nccl`: the logs and constants of NCCL. */
 
 export { MAX_RANKS_SEARCHED } from '../collectives/packing/pack-rings.ts';
-export { linkPlaces } from '../networks/jobs/link-places.ts';
+export { FASTEST_HOST, linkPlaces } from '../networks/jobs/link-places.ts';
 export { benchmarkCommand, debugCommand } from './advice/commands.ts';
 export { accessControlAdvice, nicsCommand, passingAdvice, vendorTools } from './advice/tools.ts';
 export { collapseIn, dipIn, setbacksIn } from './diagnosis/shapes.ts';

@@ -1,10 +1,8 @@
 /** All ranks at one crossbar switch. */
 import { defineTopology } from '../../api/descriptor.ts';
 import type { NetworkShape } from '../../api/network.ts';
+import { FASTEST_HOST } from '../../nccl/index.ts';
 import { buildCrossbar, crossbarShape, LINK_PARAMS, REDUCTION_PARAM } from '../../networks/index.ts';
-
-/** B/s. Slower ports are NICs. */
-export const SLOWEST_SERVER = 100e9;
 
 export const switched = defineTopology({
   name: 'switched',
@@ -69,5 +67,5 @@ interface Switch {
 function shapeOf({ nodes, bandwidth, inNetworkReduction, oneServer }: Switch): NetworkShape {
   const shape = crossbarShape(nodes, inNetworkReduction);
   if (oneServer) return { ...shape, groupsStatedBy: 'argument' };
-  return oneServer === false || bandwidth < SLOWEST_SERVER ? { ...shape, areHosts: true } : shape;
+  return oneServer === false || bandwidth < FASTEST_HOST ? { ...shape, areHosts: true } : shape;
 }

@@ -4,7 +4,7 @@
  * a kind.
  */
 import type { Catalog, TopologyDescriptor } from '../../../api/descriptor.ts';
-import { SLOWEST_SERVER } from '../switched.ts';
+import { FASTEST_HOST } from '../../../nccl/index.ts';
 
 export interface UsualMachine {
   /** `nic`: B/s of the network per GPU; the usual one if absent. */
@@ -27,7 +27,7 @@ export const switchedNodes = (rate: number, usualNic = SOME_NIC, more = ''): Usu
   most: 16,
   topology: (nodes, gpus, nic = usualNic) =>
     nodes === 1
-      ? `switched(${gpus}, bandwidth: ${perSecond(rate)}${rate < SLOWEST_SERVER ? ', oneServer: true' : ''}${more})`
+      ? `switched(${gpus}, bandwidth: ${perSecond(rate)}${rate < FASTEST_HOST ? ', oneServer: true' : ''}${more})`
       : `superpod(${nodes}, gpus: ${gpus}, bandwidth: ${perSecond(rate)}, networkBandwidth: ${gbps(nic)}${more})`,
 });
 

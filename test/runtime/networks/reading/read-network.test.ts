@@ -34,22 +34,36 @@ describe('the nodes of a network', () => {
   });
 
   it('are a stated guess otherwise, which `ranksPerNode` replaces', async () => {
-    for (const [rows, nodes] of [
-      [ONE_SWITCH, '1 node of 8'],
-      [hosts(1, 100), '2 nodes of 4'],
+    // PCIe reaches 80 % of its bandwidth.
+    const msOf = (size: number): number => (size === 1 ? ringOfHosts(8) : 140 / 0.8);
+    for (const [rows, nodes, size, other] of [
+      [ONE_SWITCH, '8 hosts with one GPU each', 1, 8],
+      [hosts(1, 100), '2 nodes of 4 GPUs', 4, 1],
     ] as const) {
       const guessed = await nccl(HOSTS, rows);
-      // PCIe reaches 80 % of its bandwidth.
-      assertClose(guessed.ms, 140 / 0.8, 0.01);
-      assert.match(guessed.lines[0], new RegExp(`${nodes} GPUs; that is a guess; .*ranksPerNode`));
+      assertClose(guessed.ms, msOf(size), 0.01);
+      assert.match(guessed.lines[0], new RegExp(`${nodes}; that is a guess; .*ranksPerNode`));
       assert.ok(guessed.isWarning);
-      const stated = await nccl(withNodes(1), rows);
-      assertClose(stated.ms, ringOfHosts(8), 0.01);
+      const stated = await nccl(withNodes(other), rows);
+      assertClose(stated.ms, msOf(other), 0.01);
       assert.deepEqual(stated.lines, []);
-      const confirmed = await nccl(withNodes(Number(nodes.at(-1))), rows);
+      const confirmed = await nccl(withNodes(size), rows);
       assert.deepEqual([confirmed.ms, confirmed.lines], [guessed.ms, []]);
     }
     assert.match(await warningsOn(ONE_SWITCH, `allreduce 1 GB on ${withNodes(3)} using ring`), /must divide the 8/);
+  });
+
+  it('of a written switch are the hosts of `switched`, unless it is a server in a cluster', async () => {
+    const written = `topology star { node a[4]  switch s  for i in 0 ..< 4 { link a[i] <-> s (bandwidth: 25 GB/s) } }
+      topology pair { use star as m[2]  switch core  for i in 0 ..< 2, g in 0 ..< 4 { link m[i][g] <-> core (bandwidth: 5 GB/s) } }`;
+    const on = (network: string) => run(`allreduce 1 GB on ${network} using nccl`, [], written);
+    const alone = await on('star');
+    assert.equal(alone.ms, (await on('switched(4, bandwidth: 25 GB/s)')).ms);
+    assert.match(alone.lines[0], /4 hosts with one GPU each; that is a guess; .*`oneServer: true`/);
+    assert.equal((await on('placed(star, [0, 2])')).ms, (await on('switched(2, bandwidth: 25 GB/s)')).ms);
+    const server = await on('switched(4, bandwidth: 25 GB/s, oneServer: true)');
+    assert.notEqual(server.ms, alone.ms);
+    assert.equal((await on('placed(pair, [0, 1, 2, 3])')).ms, server.ms);
   });
 
   it('get a warning if `ranksPerNode` contradicts the links', async () => {
@@ -88,7 +102,8 @@ describe('the nodes of a network', () => {
   it('decide the warning on `transport`', async () => {
     const on = (network: string, rows: Rows) =>
       warningsOn(rows, `allreduce 1 MB on ${network} using nccl(transport: host)`);
-    assert.match(await on(HOSTS, ONE_SWITCH), /read as one node, which is a guess/);
+    assert.equal(await on(HOSTS, ONE_SWITCH), '');
+    assert.match(await on(HOSTS, [...ONE_SWITCH, 'leaf0,login,1']), /read as one node, which is a guess/);
     assert.match(await on(withNodes(8), ONE_SWITCH), /all ranks are in one node/);
     assert.equal(await on(withNodes(1), ONE_SWITCH), '');
     assert.equal(await on(HOSTS, hosts(2, 400).slice(1)), '');
