@@ -55,7 +55,7 @@ describe('the nodes of a network', () => {
 
   it('of a written switch are the hosts of `switched`, unless it is a server in a cluster', async () => {
     const written = `topology star { node a[4]  switch s  for i in 0 ..< 4 { link a[i] <-> s (bandwidth: 25 GB/s) } }
-      topology pair { use star as m[2]  switch core  for i in 0 ..< 2, g in 0 ..< 4 { link m[i][g] <-> core (bandwidth: 5 GB/s) } }`;
+      topology pair { use star as m[2]  switch core  for i in 0 ..< 2 { link m[i][0] <-> core (bandwidth: 5 GB/s) } }`;
     const on = (network: string) => run(`allreduce 1 GB on ${network} using nccl`, [], written);
     const alone = await on('star');
     assert.equal(alone.ms, (await on('switched(4, bandwidth: 25 GB/s)')).ms);
