@@ -162,6 +162,7 @@ export function createAllReduces(parts: ChannelParts, pace: Pace, declared: Decl
     },
     receive() {
       const turn = nextTurn(RECEIVED);
+      parts.deferred?.settle();
       for (const worker of everyone) {
         ledger.queueDelays.wait(worker, sent[turn], queued[turn]);
         ledger.receive(worker, sent[turn], durations[turn], null);
