@@ -54,7 +54,7 @@ export const COMPARISON_WARNINGS: readonly WarningDoc[] = [
   {
     code: 'training/mean-model',
     rank: 'doubt',
-    when: "a time to a loss was read from the mean of the workers' models.",
+    when: "a time to a loss, or a lead under a time budget, rests on the mean of the workers' models.",
     why: 'No worker has this mean between two averages, so the real time can be longer.',
     fix: 'Use `until loss <= ...`, which tests a model that a worker has.',
   },

@@ -146,6 +146,23 @@ describe('a time budget', () => {
     }
   });
 
+  it('warns of a lead under gossip that the models of the workers lack', async () => {
+    const gossip = `optimizer rare(period: count) {
+      x = x - 0.03 * gradientAt(x)
+      if (step + 1) mod period == 0 { x = mix(x) }
+    }`;
+    const warningFor = async (values: string) => {
+      const training = `train apart with rare(period) ${SYSTEM.replace(' using ring', '')} for 10 s`;
+      return sentenceOf(await reportOf(APART, gossip, training, `vary period = [${values}]`), 'training/mean-model');
+    };
+    // Two workers have the mean after an exchange. The last one follows step 50.
+    const { point, rival, value } = (await warningFor('10, 50'))?.data ?? {};
+    assert.deepEqual([point, rival], ['period = 50', 'period = 10']);
+    assert.ok(Math.abs(Number(value) - (16 * 0.97 ** 100 + 1) / 2) < 1e-5, String(value));
+    assert.equal(await warningFor('1, 10'), undefined);
+    assert.equal(sentenceOf(await reportOf(...periods(0.03, 'for 10 s', '10, 50')), 'training/mean-model'), undefined);
+  });
+
   it('reaches with `until` the loss that it reports with `for`', async () => {
     // The loss (16 * 0.97 ^ (2 * steps) + 1) / 2 is below 0.55 from step 84 on.
     const { rows } = await reportOf(...periods(0.03, 'until loss <= 0.55 within 10 s', '10, 50, 200'));
