@@ -140,7 +140,11 @@ export const EQUIVALENCES: Readonly<Record<string, Equivalence>> = {
   'a mean of some workers per layer and of the whole model': { spellings: methods('someByLayer', 'some') },
   'a mean in groups per layer and of the whole model': { spellings: methods('pairsByLayer', 'pairs') },
   'a gather per layer and of the whole model': { spellings: methods('gatheringByLayer', 'gathering') },
-  'compression per layer and of the whole model': { spellings: methods('halvingByLayer', 'halving') },
+  'compression per layer and of the whole model': {
+    spellings: methods('halvingByLayer', 'halving'),
+    // A failure during the last message costs nothing, but between two layers it delays the next compression.
+    differsWith: ['timeToFailure'],
+  },
   'a written compressor and topK': { spellings: asSetting('whole', 'compressor', 'quarter', 'topK(25%)') },
   'a written count and topK': {
     spellings: asSetting('whole', 'compressor', 'keep(59)', 'topK(count: 59)'),

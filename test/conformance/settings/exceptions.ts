@@ -29,6 +29,7 @@ export const WITNESSES: Readonly<Record<string, Witness>> = {
   'topology switched.interfaces': { in: TREES, values: ['1'] },
   'topology fromNcclTests.interfaces': { in: TREES, values: ['1'] },
   'topology *.interfaces': { in: EXCHANGE, values: ['1', '2'] },
+  'topology switched.oneServer': { in: 'allreduce 1 MiB on @ using nccl' },
   'topology weakLink.from': { with: { network: `line(8, ${LINK})` }, values: ['2'] },
   'topology weakLink.noticed': { with: { network: `torus(4, 4, ${LINK})` } },
   // The usual all-reduce ends before the fault.
