@@ -2,7 +2,7 @@
 
 import type { Catalog, Category } from '../../../runtime/api/descriptor.ts';
 import type { FunctionParam, Signature } from '../../../runtime/api/function.ts';
-import { callOf } from '../../../runtime/bodies/methods/words/kind-calls.ts';
+import { callOf } from '../../../runtime/bodies/methods/words/word.ts';
 import { wordNamed } from '../../../runtime/bodies/methods/words/words.ts';
 import * as ast from '../../generated/ast.ts';
 import { sourceText } from '../context.ts';

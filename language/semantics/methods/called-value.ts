@@ -1,6 +1,6 @@
 /** Finds the optimizer, compressor, aggregator or schedule that a call in a method applies, as in `inner(x, g)`. */
 
-import { callOf } from '../../../runtime/bodies/methods/words/kind-calls.ts';
+import { callOf } from '../../../runtime/bodies/methods/words/word.ts';
 import { wordNamed } from '../../../runtime/bodies/methods/words/words.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Local, localsAround } from '../bodies/body-locals.ts';

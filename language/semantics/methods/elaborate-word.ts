@@ -3,8 +3,7 @@
 import { type AstNode, AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import { FOLD_NAMES, foldOver, OVER_PARAM } from '../../../runtime/bodies/methods/words/folds.ts';
-import { callOf } from '../../../runtime/bodies/methods/words/kind-calls.ts';
-import { OMITTED, type Word, type WordParam } from '../../../runtime/bodies/methods/words/word.ts';
+import { callOf, OMITTED, type Word, type WordParam } from '../../../runtime/bodies/methods/words/word.ts';
 import { wordNamed } from '../../../runtime/bodies/methods/words/words.ts';
 import * as ast from '../../generated/ast.ts';
 import { elaborateListCall } from '../bodies/list-operations.ts';

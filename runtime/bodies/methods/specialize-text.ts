@@ -4,7 +4,7 @@ import type { Params } from '../../api/descriptor.ts';
 import type { Expr } from '../../api/expr.ts';
 import { argumentFor } from '../written-heads.ts';
 import { foldConstants } from './fold-constants.ts';
-import { callOf } from './words/kind-calls.ts';
+import { callOf } from './words/word.ts';
 
 /** Parameter groups and schedulers of PyTorch change these while an exported method runs. */
 const ADJUSTABLE = ['weightDecay', 'momentum', 'beta1'];

@@ -7,7 +7,7 @@ import type { OptimizerDescriptor } from '../../api/method.ts';
 import type { ScheduleDescriptor } from '../../api/team.ts';
 import { isKindValue } from '../../base/expr/evaluate.ts';
 import { namesIn, partsOf, subexpressions } from '../../base/expr/walk.ts';
-import { callOf } from '../../bodies/methods/words/kind-calls.ts';
+import { callOf } from '../../bodies/methods/words/word.ts';
 import { constantRate } from '../../plugins/schedules/constant-rate.ts';
 import { rateParametersOf } from '../../report/tuned/learning-rates.ts';
 import { scheduled } from '../../training/methods/step-params.ts';
