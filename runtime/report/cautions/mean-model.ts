@@ -50,15 +50,16 @@ function lacksAverages(run: SummaryRecord, raced: readonly string[]): boolean {
   return (curve?.values[CONSENSUS_ERROR] ?? []).some((distance) => Number(distance) > LEAST_CONSENSUS_ERROR);
 }
 
-function unpaidArrival(reported: Reported, { comparison }: Verdict): RankedCandidate | undefined {
+function unpaidArrival(reported: Reported, { comparison }: Verdict): Facts | undefined {
   const races = (comparison?.criteria ?? []).filter(
     ({ form, quantity, levelOf }) => form === 'arrival' && quantity.unit === 's' && isOfMeanModel(levelOf?.label),
   );
   const { question, study } = reported;
   const raced = question && races.length > 0 ? namesAlong(question.metric.expr, study.results) : [];
-  return races
+  const unpaid = races
     .flatMap(({ conditions }) => conditions.flatMap(({ ranking }) => ranking))
     .find((candidate) => !candidate.shortfall && runsOf(candidate, reported).some((run) => lacksAverages(run, raced)));
+  return unpaid && { name: unpaid.name };
 }
 
 /** A time budget pays for a last average of all workers, but gossip ends without one. */
