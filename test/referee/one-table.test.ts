@@ -23,6 +23,13 @@ const TUNED = [
   'vary lr = [0.1, 0.3, 1]',
 ];
 
+/** No point has a value, so the answer has the whole grid, and a default chart the best settings. */
+const ALL_MISS = [
+  'train quadratic([1], noise: 1) with method until loss <= 1e-9 within 5 steps',
+  'vary method = [sgd(lr), momentum(lr, 0.5)]',
+  'vary lr = [0.1, 1000]',
+];
+
 const written = (exporter: typeof csv, report: ExperimentReport, values = {}): string =>
   String(exporter.write(values as never, report));
 const textOf = ({ text, interval, unit }: AnswerCell): string => [text, interval, unit].filter(Boolean).join(' ');
@@ -95,7 +102,7 @@ function compareOutputs(report: ExperimentReport): boolean {
 describe('the table of the answer', () => {
   it(`is the same in all outputs of ${N_STUDIES} generated studies`, async () => {
     let nCompared = 0;
-    for (const lines of [TUNED, ...Array.from({ length: N_STUDIES }, (_, i) => studyOf(i).lines)]) {
+    for (const lines of [TUNED, ALL_MISS, ...Array.from({ length: N_STUDIES }, (_, i) => studyOf(i).lines)]) {
       const report = await reportOf(...lines);
       assert.doesNotThrow(() => (nCompared += Number(compareOutputs(report))), lines.join('\n'));
     }
