@@ -1,7 +1,7 @@
 /** Checks and runs a program, and compares what users see of two programs. */
 import { createAnalyzer } from '../../language/analyze.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
-import type { ExperimentReport } from '../../runtime/api/report.ts';
+import type { ChartModel, ExperimentReport } from '../../runtime/api/report.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
@@ -110,9 +110,12 @@ function factsOf(
       nFailing: failing?.nPoints,
     })),
   );
-  add(
-    'chart',
-    charts.filter(({ isDefault }) => !isDefault),
-  );
+  add('chart', charts.filter(({ isDefault }) => !isDefault).map(withoutTarget));
   return facts;
 }
+
+/** Only a metric or a column that names it gets the line of its target, and a rewrite can turn it into a formula. */
+const withoutTarget = (chart: ChartModel): ChartModel =>
+  'series' in chart
+    ? { ...chart, series: chart.series.filter(({ role, name }) => role !== 'reference' || !name.startsWith('target ')) }
+    : chart;

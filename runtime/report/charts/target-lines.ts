@@ -10,7 +10,9 @@ import { finishedPoints } from '../results/finished-points.ts';
 
 export function withTargetLines<M extends ChartModel>(chart: M, { experiment, results }: Study): M {
   const target = targetOf(experiment);
-  if (!isCurveChart(chart) || chart.y.label !== target.metric) return chart;
+  if (!isCurveChart(chart)) return chart;
+  const { label } = chart.y;
+  if (![label, results.quantities.metricOf({ op: 'name', name: label })].includes(target.metric)) return chart;
   const [first, last] = extent(chart.series.flatMap(({ points }) => points.map(({ x }) => Number(x))));
   const ends = [first, Math.min(last, chart.x.limits?.max ?? last)];
   if (!(ends[0] < ends[1])) return chart;

@@ -23,6 +23,10 @@ describe('the line of a target', () => {
     ]);
   });
 
+  it('is in the curves of a column that names its metric', async () => {
+    assert.deepEqual(await linesWith(...ONE, 'let error = loss', 'chart line(x: step, y: error)'), [[LINE]]);
+  });
+
   it('is in each plot of a grid', async () => {
     const [lines] = await linesWith(RACE, 'vary lr = [0.5, 0.9]', 'chart line(x: step, y: loss, facet: lr)');
     assert.deepEqual(
