@@ -155,14 +155,15 @@ export function randomSubject(random: RandomStream): string {
       `sum([${m} * i for i in 1 .. 3])`,
       `max(${m}, ${m}[${x}: ${at}])`,
     ]);
-  const claim = (m: string): string => {
+  /** A `where` on an axis that the column has folded would be an error. */
+  const claim = (m: string, isFolded = false): string => {
     const condition = pick(random, [
       `${m} <= 1.5 * ${m}[${x}: ${at}]`,
       `${m}[${c}: ${first}] >= ${m}`,
       `${m}[${x}: ${at}] < ${m} or ${x} == ${at}`,
       `${m} == ${m}[${x}: ${at}] within 30%`,
     ]);
-    return `expect ${condition}${pick(random, ['', '', ` where ${x} > ${at}`, ` where ${c} != ${first}`])}`;
+    return `expect ${condition}${pick(random, ['', '', isFolded ? '' : ` where ${x} > ${at}`, ` where ${c} != ${first}`])}`;
   };
   const chart = pick(random, [
     ...sweep.charts,
@@ -171,12 +172,17 @@ export function randomSubject(random: RandomStream): string {
     `table(row: ${x}, column: ${c}, value: one)`,
     `heatmap(x: ${x}, y: ${c}, value: two)`,
   ]);
+  const one = column(metric());
+  const two = column(pick(random, [metric(), 'one']));
+  const formulas = { one, two: two.replace(/\bone\b/g, one) };
+  const ofMetric = claim(metric());
+  const claimed = pick(random, ['one', 'two'] as const);
   const lines = [
     ...sweep.lines,
-    `let one = ${column(metric())}`,
-    `let two = ${column(pick(random, [metric(), 'one']))}`,
-    claim(metric()),
-    claim(pick(random, ['one', 'two'])),
+    `let one = ${one}`,
+    `let two = ${two}`,
+    ofMetric,
+    claim(claimed, formulas[claimed].includes(`over: ${x}`)),
     `chart ${chart}`,
   ];
   const body = lines.filter(Boolean).join('\n  ');
