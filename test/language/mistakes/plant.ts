@@ -64,6 +64,8 @@ function groupAcrossNodes(node: AstNode): Planting | undefined {
 }
 
 function repeatCopies(node: AstNode): Planting | undefined {
+  // In free traffic, a repeated message is no mistake.
+  if (AstUtils.getContainerOfType(node, ast.isKindDeclaration)?.collective === 'messages') return undefined;
   if (ast.isRunCollective(node) && ['allgather', 'broadcast'].includes(node.collective))
     return replace(node, `${sourceText(node)}\n${sourceText(node)}`);
   const transfers = ast.isStep(node) ? nodesIn(node).filter(ast.isTransfer) : [];

@@ -38,7 +38,7 @@ describe('any engine', () => {
         nEqual++;
         assert.equal(differenceApart(network, schedule, written, bytes, expected), undefined);
       }),
-      { numRuns: 200 },
+      { numRuns: 400 },
     );
     assert.ok(nEqual >= 20, `compared ${nEqual}`);
   });

@@ -201,6 +201,7 @@ describe('the curve of several seeds', () => {
 describe('a sentence', () => {
   const SENTENCE =
     /^(?:`.+?`|.+ the \w.*?) (?:reach|reaches) a loss of ([\d.e-]*\d)( first| in the fewest \w+| with the lowest \w+)?.*?: (at most )?([\d.,]+) (\w+) for `(.+?)` and (at most )?([\d.,]+) (\w+) for `(.+?)`/;
+  const TIE = /^`(.+?)` and `(.+?)` are equal in their \w+ to reach a loss of ([\d.e-]*\d): ([\d.,]+) (\w+)/;
   const ENDS = /loss: (\S+) for `(.+?)` and (\S+) for `(.+?)`/;
   const FACTORS: Readonly<Record<string, number>> = { ms: 1e-3, kB: 1000, KiB: 1024 };
 
@@ -225,14 +226,19 @@ describe('a sentence', () => {
       const tracesOf = (name: string) => runs.filter(({ axes }) => name === `lr = ${axes.lr}`).map((run) => run.trace!);
       const where = `${text}\n${study.join('\n')}\n${trace}`;
       const [, level, isFirst, ...rest] = SENTENCE.exec(text ?? '') ?? [];
-      if (level) {
-        const exact = [rest[3], rest[7]].map((name) =>
-          mean(
-            tracesOf(name).map(({ steps, values }) =>
-              Number((values[x] ?? steps)[values.loss.findIndex((loss) => Number(loss) <= Number(level))]),
-            ),
+      const arrivalOf = (name: string, at: string): number =>
+        mean(
+          tracesOf(name).map(({ steps, values }) =>
+            Number((values[x] ?? steps)[values.loss.findIndex((loss) => Number(loss) <= Number(at))]),
           ),
         );
+      const tie = TIE.exec(text ?? '');
+      if (tie) {
+        const [, one, other, at, number, unit] = tie;
+        const said = Number(number.replaceAll(',', '')) * (FACTORS[unit] ?? 1);
+        for (const name of [one, other]) assertNear(said, arrivalOf(name, at), 0.0051);
+      } else if (level) {
+        const exact = [rest[3], rest[7]].map((name) => arrivalOf(name, level));
         for (const [k, [word, number, unit]] of [rest.slice(0, 3), rest.slice(4)].entries()) {
           const said = Number(number.replaceAll(',', '')) * (FACTORS[unit] ?? 1);
           assert.ok(
