@@ -11,7 +11,8 @@ export function isSwarm({ program, own }: CheckedBody, hasOneLoss: boolean): boo
   const x = program.inputs.get('x');
   const evaluations = callsIn(program.instructions).filter(({ word }) => word.evaluates);
   if (!own || !x || evaluations.length === 0 || evaluations.some(({ word }) => word.evaluates !== 'loss')) return false;
-  const positions = [x, ...copiesOf(x, program)].filter(({ isOwn }) => isOwn);
+  // Without noise, particles that start together stay together, so `x` need not differ between them.
+  const positions = [x, ...copiesOf(x, program)].filter((one) => one.isOwn || (hasOneLoss && one === x));
   const searches = (hasOneLoss && x.isOwn) || evaluations.every(({ args }) => positions.includes(args[0]));
   return searches && !placesWorkers(x, positions, program);
 }

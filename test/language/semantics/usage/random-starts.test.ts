@@ -24,6 +24,7 @@ describe('the random start of a problem', () => {
     'the same on samples': textOf(CONSENSUS, START, ON_DATA),
     'a swarm with its positions in a state': textOf(`state p = x\nstate v = normal()\np = p + v
       x = ofWorker(gather(p), argmin(gather(lossAt(p)), over: workers))`),
+    'a swarm without noise': textOf('x = x + 0.2 * (average(x, weight: exp(-lossAt(x))) - x)'),
     'a random search': textOf('let y = x + normal()\nif lossAt(y) < lossAt(x) { x = y }'),
     'a draw in a `let`': textOf(CONSENSUS, 'let z = normal(2)\nstate w = 2 * z'),
     'a state beside one with `shared: false`': textOf(
