@@ -116,11 +116,13 @@ describe('the counts in the report of a tuned study', () => {
         }
       }
       const ranking = report.comparison?.criteria[0].conditions[0].ranking ?? [];
-      // A method whose settings all diverge has discarded none of them.
-      const discarded = runs.filter(({ axes }) =>
-        ranking.some(
-          ({ point, shortfall }) => point?.name === axes.name && point.lr !== axes.lr && shortfall !== 'diverged',
-        ),
+      // A method whose settings all diverge has discarded none of them. Only the runs of the tuning count.
+      const discarded = runs.filter(
+        ({ axes, isFresh }) =>
+          !isFresh &&
+          ranking.some(
+            ({ point, shortfall }) => point?.name === axes.name && point.lr !== axes.lr && shortfall !== 'diverged',
+          ),
       );
       check(JSON.stringify([report.answer, report.charts, report.searches]), [runs, discarded, ...searches, ...trials]);
       for (const [k, { text }] of rowsOf(report).entries())

@@ -344,7 +344,11 @@ export function simulate(scenario: Scenario) {
           if (algorithm === 'parameterServer')
             [opened] = openRounds([computing], size, (worker) => now[worker], allButBackups);
           const end = opened?.close ?? computing.map((worker) => now[worker]).sort((a, b) => b - a)[backups];
-          for (const worker of computing) if (now[worker] > end) stop(worker, end);
+          for (const worker of computing) {
+            if (now[worker] > end) stop(worker, end);
+            // A late client can also have failed during its upload.
+            else if (opened && !opened.admitted.includes(worker)) machines[worker].stop(end);
+          }
         }
         return workers.map((worker) =>
           worker < line.first

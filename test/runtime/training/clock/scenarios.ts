@@ -98,6 +98,8 @@ experiment e {
   assert.deepEqual(issues.filter(({ severity }) => severity === 'error').map(fullText), []);
   const [{ spec }] = expand(planned!.plan.experiments[0]);
   const result = createPointRunner(catalogWith(failures))({ ...spec, seed: SEED });
+  // A group without senders would set its weights to 0, so such a body is refused.
+  fc.pre(result.ok || result.failure.code !== 'method/empty-round');
   assert.ok(result.ok, `${text}\n${JSON.stringify(result)}`);
   const expected = simulate(scenario);
   assertNear(1000 * result.metrics.wallClock!, expected.ms, `${text}\n${JSON.stringify(failures)}\nms`, 1e-9);
