@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import { ALGORITHM_BOX_REQUEST, type AlgorithmBoxAnswer } from '../runtime/api/algorithm-box-request.ts';
 import { showQuickPick } from './ask-user.ts';
 import type { SynclineLanguage } from './language-client.ts';
+import { openUntitled } from './open-untitled.ts';
 import { textColumn } from './panel/panel-column.ts';
 import { currentFile, uriArgument } from './runs/run-target.ts';
 
@@ -24,7 +25,7 @@ export const registerExportAlgorithmBox = (language: SynclineLanguage): vscode.D
     const items = boxes.map(({ name, latex }) => ({ label: name, latex }));
     const picked = items.length === 1 ? items[0] : await showQuickPick(items, { placeHolder: 'Which method?' });
     if (!picked) return undefined;
-    const document = await vscode.workspace.openTextDocument({ language: 'latex', content: picked.latex });
+    const document = await openUntitled('latex', picked.latex);
     await vscode.window.showTextDocument(document, textColumn(vscode.ViewColumn.Beside));
     return document.uri;
   });

@@ -5,6 +5,7 @@ import { EXPORT_REQUEST, type ExportAnswer, type ExportQuestion } from '../runti
 import { readTemplates, SUPPORT_PACKAGE } from '../runtime/base/files/python-templates.ts';
 import { showQuickPick } from './ask-user.ts';
 import type { SynclineLanguage } from './language-client.ts';
+import { openUntitled } from './open-untitled.ts';
 import { textColumn } from './panel/panel-column.ts';
 import { isPlanned, planText } from './runs/plan-text.ts';
 import { chooseExperiment, currentFile, uriArgument } from './runs/run-target.ts';
@@ -70,9 +71,7 @@ async function show(
   viewColumn?: vscode.ViewColumn,
 ): Promise<vscode.TextEditor> {
   if (target) await vscode.workspace.fs.writeFile(target, new TextEncoder().encode(content));
-  const document = await (target
-    ? vscode.workspace.openTextDocument(target)
-    : vscode.workspace.openTextDocument({ language: 'python', content }));
+  const document = await (target ? vscode.workspace.openTextDocument(target) : openUntitled('python', content));
   return vscode.window.showTextDocument(document, { viewColumn: textColumn(viewColumn), preview: false });
 }
 

@@ -5,6 +5,7 @@
 
 import * as vscode from 'vscode';
 import { LANGUAGE, type SynclineLanguage } from './language-client.ts';
+import { openUntitled } from './open-untitled.ts';
 import { textColumn } from './panel/panel-column.ts';
 import { uriArgument } from './runs/run-target.ts';
 
@@ -35,7 +36,7 @@ export function registerImportTraining(language: Pick<SynclineLanguage, 'ask'>):
           })
         : {};
       if (text === undefined) return void vscode.window.showInformationMessage(problem);
-      const document = await vscode.workspace.openTextDocument({ language: LANGUAGE, content: text });
+      const document = await openUntitled(LANGUAGE, text);
       await vscode.window.showTextDocument(document, textColumn(vscode.ViewColumn.Beside));
       return document.uri;
     }),

@@ -10,6 +10,7 @@ import { TOOLS, type Tool } from '../runtime/report/assistant/tools.ts';
 import { writeReport } from '../runtime/report/assistant/write-report.ts';
 import { withoutFlag } from './diagnose-log.ts';
 import { LANGUAGE, type SynclineLanguage } from './language-client.ts';
+import { openUntitled } from './open-untitled.ts';
 import { isPlanned, planText, requestOf, stoppedIn } from './runs/plan-text.ts';
 import type { RunController } from './runs/run-controller.ts';
 import { currentFile } from './runs/run-target.ts';
@@ -51,7 +52,7 @@ export function registerModelTools(language: SynclineLanguage, runs: RunControll
     if (name === 'plan') {
       const content = planFileOfTool({ model: given.model ?? '', machine: given.machine ?? '', tokens: given.tokens });
       if (content === undefined) return NO_TOKENS;
-      const plan = await vscode.workspace.openTextDocument({ language: LANGUAGE, content });
+      const plan = await openUntitled(LANGUAGE, content);
       return withPlanFile(await run(plan, { all: true }, token), content);
     }
     const document = await openGiven(given, true);
@@ -102,7 +103,7 @@ export function registerModelTools(language: SynclineLanguage, runs: RunControll
 
 /** The document, or why there is none. A log can have any name and language, unlike an experiment. */
 async function openGiven({ file, text }: Given, isExperiment: boolean): Promise<vscode.TextDocument | string> {
-  if (text !== undefined) return vscode.workspace.openTextDocument({ language: LANGUAGE, content: text });
+  if (text !== undefined) return openUntitled(LANGUAGE, text);
   if (file === undefined) return 'expected either `file` or `text`';
   const { workspaceFolders: folders = [], textDocuments } = vscode.workspace;
   const opened = textDocuments.find(

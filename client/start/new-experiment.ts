@@ -6,6 +6,7 @@
 import * as vscode from 'vscode';
 import { showQuickPick } from '../ask-user.ts';
 import { LANGUAGE } from '../language-client.ts';
+import { openUntitled } from '../open-untitled.ts';
 import { textColumn } from '../panel/panel-column.ts';
 import { chooseTable, compareOnTable } from './compare-on-table.ts';
 import { placeFiles } from './place-files.ts';
@@ -33,7 +34,7 @@ export async function newExperiment(
   if (!folder) {
     if (template.files.length > 1) return undefined;
     const content = await textOf(extensionUri, template.files[0]);
-    return open(await vscode.workspace.openTextDocument({ language: LANGUAGE, content }));
+    return open(await openUntitled(LANGUAGE, content));
   }
   const files = template.files.map((file) => ({ name: file, from: fileOf(extensionUri, file) }));
   return open(await vscode.workspace.openTextDocument(await placeFiles(folder, files)));

@@ -5,6 +5,7 @@ import type { PlanChoice, PlanChoices } from '../../runtime/api/plan-choices.ts'
 import { type PlanQuestion, planFile, tokenCount } from '../../runtime/report/assistant/plan-file.ts';
 import { showInputBox, showQuickPick } from '../ask-user.ts';
 import { LANGUAGE, type SynclineLanguage } from '../language-client.ts';
+import { openUntitled } from '../open-untitled.ts';
 import { textColumn } from '../panel/panel-column.ts';
 import { freeName } from './place-files.ts';
 
@@ -17,9 +18,7 @@ export function registerPlanTraining(language: Pick<SynclineLanguage, 'ask'>): v
     const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
     const file = folder && (await freeName(folder, `plan-${question.model}.syncline`));
     if (file) await vscode.workspace.fs.writeFile(file, new TextEncoder().encode(content));
-    const document = await (file
-      ? vscode.workspace.openTextDocument(file)
-      : vscode.workspace.openTextDocument({ language: LANGUAGE, content }));
+    const document = await (file ? vscode.workspace.openTextDocument(file) : openUntitled(LANGUAGE, content));
     await vscode.window.showTextDocument(document, { preview: false, viewColumn: textColumn() });
     return document.uri;
   });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
+import { openUntitled } from '../../../client/open-untitled.ts';
 import { until } from '../harness/until.ts';
 import { activateExtension } from './editing.ts';
 
@@ -9,7 +10,7 @@ describe('the log of a benchmark', () => {
 
   it('has a lens, unlike other texts', async () => {
     const commandsIn = async (content: string) => {
-      const { uri } = await vscode.workspace.openTextDocument({ language: 'plaintext', content });
+      const { uri } = await openUntitled('plaintext', content);
       const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>('vscode.executeCodeLensProvider', uri);
       return lenses.map(({ command }) => command?.command);
     };
@@ -21,7 +22,7 @@ describe('the log of a benchmark', () => {
   it('is diagnosed on a page beside it', async () => {
     const head = 'size (B),time (us),ranks';
     const content = `${head}\n1048576,30,8\n67108864,360,8\n1073741824,4100,8\n`;
-    const log = await vscode.workspace.openTextDocument({ language: 'csv', content });
+    const log = await openUntitled('csv', content);
     await vscode.window.showTextDocument(log);
     const page = await vscode.commands.executeCommand<vscode.Uri>('syncline.diagnoseLog', undefined, 'h100(nodes: 1)');
     const text = (await vscode.workspace.openTextDocument(page)).getText();

@@ -1,5 +1,6 @@
 /** Language models call the tools of the extension as an agent in the editor does. */
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import * as vscode from 'vscode';
 import { activateExtension, openFile, SMALL } from './editing.ts';
 
@@ -25,6 +26,20 @@ describe('tools for language models', () => {
     assert.match(await call('check', { file: vscode.workspace.asRelativePath(uri) }), /^no errors; experiments: small/);
     assert.match(await call('check', { text: 'let a = b\n' }), /^line 1, column 9: error name\/unknown: /);
     assert.match(await call('check', { file: '/etc/hostname' }), /^there is no file/);
+  });
+
+  it('check the given text, if the editor opens the backup of a discarded one instead', async () => {
+    const { openTextDocument } = vscode.workspace;
+    let nBackups = 0;
+    const opened = mock.method(vscode.workspace, 'openTextDocument', (given: vscode.Uri | { content: string }) => {
+      if (given instanceof vscode.Uri) return openTextDocument(given);
+      nBackups++;
+      return openTextDocument({ ...given, content: `${SMALL}\nlet a = discarded` });
+    });
+    const answer = await call('check', { text: 'let a = b\n' }).finally(() => opened.mock.restore());
+    assert.equal(nBackups, 1);
+    assert.match(answer, /^line 1, column 9: error name\/unknown: there is no name `b`/);
+    assert.doesNotMatch(answer, /discarded/);
   });
 
   it('search and read the reference', async () => {
