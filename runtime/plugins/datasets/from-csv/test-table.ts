@@ -61,8 +61,6 @@ function read(encoder: TableEncoder, training: Samples, choice: SplitChoice): Te
   const numbers = encoder.featureNumbers();
   const rows = choice.incomplete === 'skipped' ? withAllNumbers(labelled, numbers) : labelled;
   const inputs = training.inputs.map(({ header }, k) => ({ header, numbers: numbers[k] }));
-  // One fix covers both tables.
-  const isAsked = training.warnings.some(({ addArgument }) => addArgument?.name === 'incomplete');
   if (rows.length < labelled.length) notes.push(describeSkipped(labelled.length - rows.length));
   const labels = rows.map((row) => Number(found[row]));
   const samples = encoder.samples(
@@ -76,7 +74,10 @@ function read(encoder: TableEncoder, training: Samples, choice: SplitChoice): Te
     labels,
     notes,
     nFilled: numbers.reduce((sum, column) => sum + (column ? countMissing(column, rows) : 0), 0),
-    errors: isAsked ? [] : gapErrors(inputs, rows, choice, (row) => `line ${table.lines[row]} of the test table`),
+    // One fix covers both tables.
+    errors: training.hasGapError
+      ? []
+      : gapErrors(inputs, rows, choice, (row) => `line ${table.lines[row]} of the test table`),
   };
 }
 
