@@ -104,6 +104,16 @@ describe('the text of a built-in optimizer', () => {
     );
   });
 
+  it('meets the same failures as diloco while the mean of a fragment is delayed', async () => {
+    const diloco = builtinCatalog.find('optimizer', 'diloco')!;
+    const args = CALLS.diloco.find((one) => /fragments.*delay/.test(one))!;
+    const [builtIn, text] = await specsOfCall(diloco, args);
+    const { workers } = teams[SETTINGS.findIndex((setting) => setting.workers.includes('timeToFailure'))];
+    const expected = run({ ...builtIn, workers });
+    assert.ok(expected.ok);
+    assert.deepEqual(differences(expected, { ...text, workers }), []);
+  });
+
   for (const kind of sample(
     OPTIMIZERS.filter(({ name }) => name in CALLS),
     15,
