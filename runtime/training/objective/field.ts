@@ -22,7 +22,11 @@ export const hasDensity = ({ role, models, samplerSteps }: ProblemFacts): boolea
 export const hasField = ({ dimension, isExternal, offers }: ProblemFacts): boolean =>
   (dimension === 2 && !isExternal) || offers?.includes('field') === true;
 
-/** A density has a window of its own. A problem without a loss has the first metric that ranks its weights. */
+/** A problem without a loss has the first metric that ranks its weights. */
+export const fieldMetricOf = (metrics: readonly ProblemMetric[]): ProblemMetric | undefined =>
+  metrics.find(({ name }) => name === 'loss') ?? metrics.find(({ better, fold }) => better && fold === 'last');
+
+/** A density has a window of its own. */
 export function fieldOf(
   { problem, facts }: { readonly problem: Problem; readonly facts: ProblemFacts },
   metrics: readonly ProblemMetric[],
@@ -30,8 +34,7 @@ export function fieldOf(
 ): (FieldOracle & Pick<Field, 'role'>) | undefined {
   if (facts.role === 'density' || facts.dimension !== 2) return densityField(problem);
   if (problem.field) return { ...problem.field, ...window };
-  const metric =
-    metrics.find(({ name }) => name === 'loss') ?? metrics.find(({ better, fold }) => better && fold === 'last');
+  const metric = fieldMetricOf(metrics);
   if (!metric) return undefined;
   const [index, values] = [metrics.indexOf(metric), new Float64Array(metrics.length)];
   const value = orNaN((x) => {

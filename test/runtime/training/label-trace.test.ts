@@ -5,7 +5,7 @@ import { createStream } from '../../../runtime/base/random/random-stream.ts';
 import { createLabelTrace } from '../../../runtime/training/objective/label-trace.ts';
 import { withNoteTexts } from '../../note-texts.ts';
 import { ALONE } from '../plugins/problems/problem.ts';
-import { kindNamed } from '../plugins/trained.ts';
+import { kindNamed, partsOf, trained } from '../plugins/trained.ts';
 import { withTables } from '../plugins/with-tables.ts';
 
 const table = (rows: readonly (readonly number[])[]): string => `a,b,y\n${rows.join('\n')}`;
@@ -62,6 +62,31 @@ describe('`labelTrace`', () => {
     assert.ok(Number(labelTrace) > 0);
     assert.deepEqual(others, plain.metrics);
     assert.equal(await traceOf(training), labelTrace);
+  });
+
+  it('is not computed for the contours of the loss', () => {
+    const data = kindNamed('dataset', ['gaussianRegression', { samples: 40, features: 2 }]);
+    const { problem, ...others } = partsOf(['leastSquares', { data }], ['sgd', { lr: 0.01 }]);
+    const runWith = (options: Parameters<typeof trained>[2]) => {
+      let nGradients = 0;
+      const build: typeof problem.descriptor.build = (values, setting) => {
+        const built = problem.descriptor.build(values, setting);
+        const gradient: typeof built.gradient = (...args) => {
+          nGradients++;
+          return built.gradient(...args);
+        };
+        return { ...built, gradient };
+      };
+      const counting = { ...problem, descriptor: { ...problem.descriptor, build } };
+      const { field } = trained({ ...others, problem: counting }, 5, options);
+      return { field, nGradients };
+    };
+    const [field, optionalMetrics] = [{ points: 5 }, ['labelTrace']];
+    const [both, onlyField, onlyTrace] = [{ field, optionalMetrics }, { field }, { optionalMetrics }].map(runWith);
+    assert.equal(both.field?.label, 'loss');
+    assert.deepEqual(both.field, onlyField.field);
+    assert.ok(onlyTrace.nGradients > onlyField.nGradients);
+    assert.equal(both.nGradients, onlyTrace.nGradients);
   });
 
   it('warns if a few samples dominate it', async () => {
