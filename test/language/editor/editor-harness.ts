@@ -8,6 +8,9 @@ import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 
 const { shared, syncline } = createSynclineServices(EmptyFileSystem, builtinCatalog);
 let nDocuments = 0;
+/** Older documents are deleted, because each build visits all that are known. */
+const MAX_DOCUMENTS = 32;
+const numbered = (n: number): URI => URI.parse(`file:///test/${n}.syncline`);
 
 /** The capabilities of an editor that supports everything. */
 const ready = shared.lsp.LanguageServer.initialize({
@@ -26,7 +29,8 @@ export function parsed(text: string): LangiumDocument {
 
 export async function documentOf(text: string): Promise<LangiumDocument> {
   await ready;
-  const uri = URI.parse(`file:///test/${nDocuments++}.syncline`);
+  shared.workspace.LangiumDocuments.deleteDocument(numbered(nDocuments - MAX_DOCUMENTS));
+  const uri = numbered(nDocuments++);
   const document = shared.workspace.LangiumDocumentFactory.fromString(text, uri);
   shared.workspace.LangiumDocuments.addDocument(document);
   await shared.workspace.DocumentBuilder.build([document], { validation: true });
