@@ -29,10 +29,17 @@ const GENERATE_PARSER = `import('./scripts/generate/generate-parser.mjs').then((
 /**
  * Settings of V8 for the processes of unit tests, which save processor time.
  *
- * - New objects have more MB, and one thread collects them, because the other cores run tests too.
+ * - The heap starts large and does not shrink, so that collections are rare.
+ * - One thread collects, because the other cores run tests too.
  * - Code is not discarded, because later files need it again.
  */
-const UNIT_SETTINGS = ['--max-semi-space-size=32', '--no-parallel-scavenge', '--no-flush-bytecode'];
+const UNIT_SETTINGS = [
+  '--max-semi-space-size=32',
+  '--initial-old-space-size=1024',
+  '--no-memory-reducer',
+  '--single-threaded-gc',
+  '--no-flush-bytecode',
+];
 /** The longest files run first, so that no process waits for one of them at the end. */
 const LONGEST = [
   'test/examples/examples.test.ts',
