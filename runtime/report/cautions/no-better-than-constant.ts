@@ -16,6 +16,8 @@ import { defineCaution, withPoint } from './caution.ts';
 
 /** A model with this fraction of the constant's error is hardly better. */
 const HARDLY_BETTER = 0.95;
+/** A model with less than this fraction of the constant's test loss has learned, whatever its accuracy on a few samples. */
+const CLEARLY_BETTER = 0.9;
 /** A lower accuracy needs no warning beside a better model. */
 const GOOD_LOOKING = 0.75;
 
@@ -48,8 +50,9 @@ function find(reported: Reported) {
   if (metrics.length === 0) return undefined;
   const points = completePoints(reported.points);
   const asked = followedTarget(question, study.experiment).metric;
+  const asksAccuracy = ['testAccuracy', 'validationAccuracy'].includes(asked);
   // Methods with closed forms are compared after very few steps.
-  const comparesAccuracy = !isPartial && tried.length > 1 && ['testAccuracy', 'validationAccuracy'].includes(asked);
+  const comparesAccuracy = !isPartial && tried.length > 1 && asksAccuracy;
   if (!hasTrained(reported) && !comparesAccuracy) return undefined;
   const criterion = question && study.results.quantities.resolve(question.metric.expr);
   const hasClasses = points.every(({ runs }) => runs[0].constant?.testAccuracy !== undefined);
@@ -61,7 +64,9 @@ function find(reported: Reported) {
   const ranking = metrics.includes(metric) ? ranked(candidates, (point) => relativeError(point, metric)) : [];
   const [best] = ranking;
   const hasRivals = candidates.length > 1 || reported.points.length < tried.length;
-  if (best?.value >= HARDLY_BETTER) return { best, metric, over, hasRivals, nAlike: 0 };
+  const hasLearned = (point: FinishedPoint): boolean => Number(relativeError(point, 'testLoss') || 1) < CLEARLY_BETTER;
+  if (best?.value >= HARDLY_BETTER && (asksAccuracy || !hasLearned(best)))
+    return { best, metric, over, hasRivals, nAlike: 0 };
   const alike = comparesAccuracy && over.length === 0 ? ranking.filter(onlyLooksGood) : [];
   return alike.length > 0 ? { best: alike[0], metric, over, hasRivals, nAlike: alike.length } : undefined;
 }
