@@ -50,6 +50,8 @@ const LONGEST = [
 ];
 /** A window of VS Code or a browser sometimes loses a key or a frame on a busy machine. */
 const WINDOW_ATTEMPTS = 2;
+/** The limit against hangs, in ms. With all cases, a unit test computes for minutes, at a lower priority than the windows. */
+const EXHAUSTIVE_TIMEOUT = 3_600_000;
 
 /**
  * @param {Options} options
@@ -85,6 +87,7 @@ export function stepsOf({ size, suites, files, grep }) {
   const jobs = Math.min(os.availableParallelism(), 4, unitFiles.length || 4);
   const unitMocha = [
     ...[...UNIT_SETTINGS, MOCHA, '--reporter', 'test/result-reporter.cjs', ...filter],
+    ...(size === 'exhaustive' ? ['--timeout', String(EXHAUSTIVE_TIMEOUT)] : []),
     // `--exit` calls `process.exit()`, which can hang. Parallel jobs are ended without it.
     ...(jobs > 1 ? ['--parallel', '--jobs', String(jobs)] : ['--exit']),
   ];
