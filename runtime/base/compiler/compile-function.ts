@@ -33,36 +33,48 @@ export function compileDeclaredCall(call: CallExpr, args: readonly Compiled[], r
   const { definition } = fn;
   // A recursion keeps the new lists of all its levels.
   const created = call.args.flatMap(({ op }, i) => (op === 'call' || op === 'comprehension' ? [i] : []));
-  const invoke: Invoke = (inner) => {
+  const enter = (inner: Frame): void => {
     interpreter.onCall?.(definition.params, inner.slice(0, args.length));
-    const { at, depth, held } = interpreter;
+    const { at, depth } = interpreter;
     if (depth > MAX_CALL_DEPTH && !call.definition) throw recursionError({ name, definition, at });
     spend(interpreter, STATEMENTS_PER_CALL);
     interpreter.depth = depth + 1;
+  };
+  const holdArguments = (inner: Frame): void => {
+    for (let i = 0; i < created.length; i++) holdArgument(interpreter, inner[created[i]]);
+  };
+  const placed = (error: unknown, callerAt: number): unknown => {
+    const place = { name, definition, at: interpreter.at };
+    if (!(error instanceof BodyError)) return inFunction(error, place);
+    // The budget belongs to the calling body.
+    if (interpreter.left < 0) return new BodyError(error.code, callerAt, error.message, error.hint);
+    return new FunctionError(error.code, error.message, place);
+  };
+  const frameOf = (frame: Frame): Frame => {
+    const inner = fn.emptyFrame.slice();
+    for (let i = 0; i < args.length; i++) inner[i] = args[i](frame);
+    return inner;
+  };
+  // A recursion has this function on the stack at each level. It is short, so that `MAX_CALL_DEPTH` levels fit.
+  const invoke: Invoke = (inner) => {
+    const { at, held } = interpreter;
+    enter(inner);
     try {
-      for (let i = 0; i < created.length; i++) holdArgument(interpreter, inner[created[i]]);
+      holdArguments(inner);
       fn.run(inner);
       return interpreter.returned;
     } catch (error) {
-      const place = { name, definition, at: interpreter.at };
-      if (!(error instanceof BodyError)) throw inFunction(error, place);
-      // The budget belongs to the calling body.
-      if (interpreter.left < 0) throw new BodyError(error.code, at, error.message, error.hint);
-      throw new FunctionError(error.code, error.message, place);
+      throw placed(error, at);
     } finally {
       interpreter.at = at;
-      interpreter.depth = depth;
+      interpreter.depth--;
       interpreter.held = held;
       interpreter.isBreaking = false;
       interpreter.returned = undefined;
     }
   };
   const invokeIfNew = withLastResult(call, invoke, runtime);
-  return (frame) => {
-    const inner = fn.emptyFrame.slice();
-    for (let i = 0; i < args.length; i++) inner[i] = args[i](frame);
-    return invokeIfNew(inner);
-  };
+  return (frame) => invokeIfNew(frameOf(frame));
 }
 
 function holdArgument(interpreter: Interpreter, value: unknown): void {
