@@ -91,7 +91,7 @@ def reduceAmong(
         summed = sent.as_subclass(Tensor) if weight == 1 else torch.mul(sent, weight)
         sumAmong(worker.ranks, summed, senders, members, wait)
         return summed, total
-    # In float64 the messages are gathered instead, so that the sum is exact, as in the simulation.
+    # In float64 the messages are gathered instead, so that the sum is exact, as with `exactSums`.
     sumTypes = {part.compressor.sumType for part in parts}
     if isMean and len(sumTypes) == 1 and None not in sumTypes and v.dtype != torch.float64:
         summed = torch.mul(sent, weight / total).to(sumTypes.pop())

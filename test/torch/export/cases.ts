@@ -165,7 +165,7 @@ export const BUILT_IN: readonly Case[] = [
     withFeedback('piecewise(at: [3], values: [uncompressed, powerSgd(1)])'),
     withFeedback('randomK(25%)'),
     'compressor: qsgd',
-    'compressor: halfPrecision(fp16)',
+    'compressor: halfPrecision(fp16), exactSums: true',
     'compressor: sameMask',
     withFeedback('topK(count: 3, chunk: 8, domain: frequencies)'),
     'compressor: randomK(count: 20, scale: unbiased)',
