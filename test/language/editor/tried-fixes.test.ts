@@ -111,7 +111,11 @@ describe('quick fixes for random mistakes in examples', () => {
         // An unknown name hides that its call lacks an argument, which a likely replacement may bring to light.
         const wasHidden = (error: string): boolean =>
           diagnostic.code === 'name/unknown' && error.startsWith('argument/missing') && !before.includes(error);
-        const now = (await errorsIn(after)).filter((error) => !wasHidden(error));
+        // A file that ends within a call also lacks its arguments, and the ends of the blocks around it.
+        const wasCutOff = (error: string): boolean =>
+          String(diagnostic.message).startsWith('expected `)`, found the end of the file') &&
+          /^(argument\/missing|syntax: expected `}`)/.test(error);
+        const now = (await errorsIn(after)).filter((error) => !wasHidden(error) && !wasCutOff(error));
         const nLeft = before.length - (diagnostic.severity === 1 ? 1 : 0);
         assert.ok(now.length <= nLeft, `${title} for "${diagnostic.message}" leaves\n${now.join('\n')}\nin\n${after}`);
       }

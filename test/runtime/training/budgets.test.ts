@@ -66,7 +66,10 @@ describe('a budget', () => {
       assert.equal(metrics.steps, last, where);
       for (const name of ['loss', 'elapsedTime', 'epochs', 'bytesUploaded', 'bytesSent', 'communicationRounds'])
         assert.equal(metrics[name], expected[name], `${name} of ${where}`);
-      const ofGrid = trace?.grid?.positions.map((position) => Math.min(stepAt(position), last)) ?? [];
+      // A last step with such an average ends later than in the longer run.
+      const lastAt = (position: number): number =>
+        closes(last) && position < Number(expected.elapsedTime) ? last - 1 : last;
+      const ofGrid = trace?.grid?.positions.map((position) => Math.min(stepAt(position), lastAt(position))) ?? [];
       assert.deepEqual(trace?.grid?.steps, ofGrid, where);
       assert.deepEqual(
         trace?.values.loss,
