@@ -124,7 +124,8 @@ describe('the counts in the report of a tuned study', () => {
             ({ point, shortfall }) => point?.name === axes.name && point.lr !== axes.lr && shortfall !== 'diverged',
           ),
       );
-      check(JSON.stringify([report.answer, report.charts, report.searches]), [runs, discarded, ...searches, ...trials]);
+      const groups = [runs, runs.filter(({ isFresh }) => !isFresh), discarded, ...searches, ...trials];
+      check(JSON.stringify([report.answer, report.charts, report.searches]), groups);
       for (const [k, { text }] of rowsOf(report).entries())
         check(
           text,

@@ -27,11 +27,13 @@ export function valueUses(
     const arrived = fresh();
     const use = (worker: number, ticks: number) =>
       uses.push({ worker, at: secondsOf(ticks), message: argument[worker] });
+    // A worker that a deadline has stopped takes part only for the result.
+    const stopped = ofCall.flatMap((event) => (event.kind === 'stop' ? event.worker : []));
     for (const event of ofCall) {
       if (event.kind === 'computation' && !event.name) use(event.worker, event.at);
       if (event.kind === 'reduction') {
         for (const worker of event.reduction.senders) {
-          use(worker, event.reduction.start);
+          if (!stopped.includes(worker)) use(worker, event.reduction.start);
           arrived[worker] = arrivalIn(event);
         }
       }
