@@ -84,6 +84,19 @@ describe('the referee, given a tuned grid in which no setting reaches the target
   });
 });
 
+describe('the referee, given leaders with the same curve whose arrivals are ranges', () => {
+  it('finds the same verdict in both orders', async () => {
+    const linesOf = (algorithms: string): readonly string[] => [
+      'train quadratic(dimension: 4, condition: 10, noise: 0.1) with method across workers(4, computeTime: 100 ms, gradient: 10 MB) on switched(4, bandwidth: 25 Gbps) using alg for 48 steps',
+      'vary method = [momentum(0.1, 0.9), adam(0.1), localSgd(0.1, period: 4)]',
+      `vary alg = [${algorithms}]`,
+      'repeat 3',
+      'chart line(x: bytesUploaded, y: loss, series: method)',
+    ];
+    await review({ lines: linesOf('ring, parameterServer'), reversed: linesOf('parameterServer, ring') });
+  });
+});
+
 describe('the referee', () => {
   const reviews: Review[] = [];
   const reviewOf = async (index: number): Promise<Review> => (reviews[index] ??= await review(studyOf(index)));
