@@ -21,6 +21,14 @@ import { keptCopy } from './list-memory.ts';
 /** Compiles a statement that only one category has. */
 export type CompileOwn = (statement: BodyStatement, inner: (body: readonly BodyStatement[]) => Run) => Run;
 
+/** If `run` returns no true value, the next `nSkipped` steps are left out. */
+interface Step {
+  readonly at: number;
+  readonly startsLine: boolean;
+  readonly run: (frame: Frame) => unknown;
+  readonly nSkipped: number;
+}
+
 export function compileStatements(
   statements: readonly BodyStatement[],
   slots: Slots,
@@ -29,16 +37,40 @@ export function compileStatements(
 ): Run {
   const { interpreter, statementWatcher: watcher } = runtime;
   const inner = (body: readonly BodyStatement[]) => compileStatements(body, slots, runtime, own);
-  const runs = statements.map(compileStatement);
-  const places = statements.map(({ at }) => at);
+  const steps = stepsOf(statements);
   return (frame) => {
-    spend(interpreter, runs.length);
-    for (let i = 0; i < runs.length && !interpreter.isBreaking; i++) {
-      interpreter.at = places[i];
-      if (watcher && places[i] !== places[i - 1]) watcher.reach(interpreter.at, frame);
-      runs[i](frame);
+    spend(interpreter, statements.length);
+    for (let i = 0; i < steps.length && !interpreter.isBreaking; i++) {
+      const step = steps[i];
+      interpreter.at = step.at;
+      if (step.startsLine) watcher?.reach(step.at, frame);
+      if (!step.run(frame)) i += step.nSkipped;
     }
   };
+
+  /** The branches of an `if` join the steps of its block, so that they take no room on the stack of a recursion. */
+  function stepsOf(block: readonly BodyStatement[]): readonly Step[] {
+    return block.flatMap((statement, i): readonly Step[] => {
+      const { at } = statement;
+      const startsLine = at !== block[i - 1]?.at;
+      if (statement.do !== 'if') return [{ at, startsLine, run: compileStatement(statement), nSkipped: 0 }];
+      const condition = compile(statement.condition, slots, runtime);
+      const [whenTrue, whenFalse] = [statement.whenTrue, statement.whenFalse].map(stepsOf);
+      const test = (frame: Frame): unknown => {
+        const holds = condition(frame);
+        spend(interpreter, (holds ? statement.whenTrue : statement.whenFalse).length);
+        return holds;
+      };
+      const leave =
+        whenFalse.length > 0 ? [{ at, startsLine: false, run: () => false, nSkipped: whenFalse.length }] : [];
+      return [
+        { at, startsLine, run: test, nSkipped: whenTrue.length + leave.length },
+        ...whenTrue,
+        ...leave,
+        ...whenFalse,
+      ];
+    });
+  }
 
   function compileStatement(statement: BodyStatement): Run {
     switch (statement.do) {
@@ -79,12 +111,6 @@ export function compileStatements(
         return (frame) => {
           for (let nDone = 0; continues(frame, nDone); nDone++) body(frame);
         };
-      }
-      case 'if': {
-        const condition = compile(statement.condition, slots, runtime);
-        const whenTrue = inner(statement.whenTrue);
-        const whenFalse = inner(statement.whenFalse);
-        return (frame) => (condition(frame) ? whenTrue : whenFalse)(frame);
       }
       case 'require': {
         const condition = compile(statement.condition, slots, runtime);
