@@ -95,6 +95,21 @@ describe('the referee, given leaders with the same curve whose arrivals are rang
     ];
     await review({ lines: linesOf('ring, parameterServer'), reversed: linesOf('parameterServer, ring') });
   });
+
+  it('finds the arrival of a beaten twin after as many steps', async () => {
+    const { report } = await submit({
+      lines: [
+        'train quadratic(dimension: 4, condition: 10, noise: 0.1) with method across workers(4, computeTime: 100 ms, gradient: 10 MB) on switched(4, bandwidth: 2 Gbps) using alg for 48 steps',
+        'vary method = [momentum(0.1, 0.9), adam(0.1), localSgd(0.1, period: 4)]',
+        'vary alg = [ring, parameterServer]',
+        'repeat 3',
+      ],
+    });
+    const { ranking } = report.comparison!.criteria[0].conditions[0];
+    const timeOf = (alg: string): number => Number(ranking.find(({ name }) => name === `adam, ${alg}`)?.value);
+    // A step computes for 100 ms. A ring sends 15 MB over a link, and a server 60 MB, at 250 MB/s.
+    assert.ok(Math.abs(timeOf('parameterServer') / 0.34 - timeOf('ring') / 0.16) < 1e-6, JSON.stringify(ranking));
+  });
 });
 
 describe('the referee', () => {
